@@ -35,7 +35,7 @@ func TestInvalidDisplayNamesAreRejected(t *testing.T) {
 		{"a", "b", "'b' is already the name of another node or host"},
 		{"a", "x\x1b", "is not a valid name for a"},
 	} {
-		_, err := engine.New(labelledProbes(), engine.Config{Names: []vocabulary.Name{{test.id, test.name}}})
+		_, err := engine.New(labelledProbes(), engine.Config{Names: []vocabulary.Name{{ID: test.id, Name: test.name}}})
 		if err == nil || !strings.Contains(err.Error(), test.want) {
 			t.Errorf("naming %s %q: got error %v, want %q", test.id, test.name, err, test.want)
 		}

@@ -47,7 +47,7 @@ func benchmarkAnswer(b *testing.B, name, goal string) {
 		}
 		began := time.Now()
 		_, cmd := m.Update(keyMsg(map[bool]string{true: "w", false: "enter"}[goal == ""]))
-		found := cmd().(tea.BatchMsg)[0]().(screen.Delivery).Result.(session.Answered)
+		found := cmd().(tea.BatchMsg)[0]().(screen.Delivery).Result.(session.SearchResult)
 		m.Update(found)
 		m.View()
 		best, states = min(best, time.Since(began)), found.Report.States
@@ -121,7 +121,7 @@ func openCrowdedRun(b testing.TB) *Model {
 		b.Fatal(err)
 	}
 	m.Update(tea.WindowSizeMsg{Width: 200, Height: 60})
-	if n := len(m.app.CurrentRun().Time.Cursor().World.Flight()); n != 40 || m.app.Status() != "" {
+	if n := len(m.app.CurrentRun().Timeline.Cursor().World.Flight()); n != 40 || m.app.Status() != "" {
 		b.Fatalf("got %d messages in flight and status %q, want 40 and none", n, m.app.Status())
 	}
 	return m
@@ -170,7 +170,7 @@ func openLongRun(b testing.TB) *Model {
 	if _, isTest := b.(*testing.T); isTest {
 		steps = testenv.Pick(500, steps)
 	}
-	tl := m.app.CurrentRun().Time
+	tl := m.app.CurrentRun().Timeline
 	take := func(c engine.Choice) {
 		if _, err := tl.Take(c); err != nil {
 			b.Fatal(err)

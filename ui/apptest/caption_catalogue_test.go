@@ -171,10 +171,10 @@ func readCaption(p *program) (caption screenCaption) {
 	draw := func(c *canvas.Canvas, page int) string {
 		view.Page = page
 		c.Clear()
-		pane.What(c, &view)
+		pane.DrawCaption(c, &view)
 		return c.String()
 	}
-	for page := 1; page < pane.Pages(&view, captionWidth, captionRows); page++ {
+	for page := 1; page < pane.CaptionPages(&view, captionWidth, captionRows); page++ {
 		caption.pages = append(caption.pages, joinWords(draw(captionCanvas, page)))
 	}
 

@@ -137,7 +137,7 @@ func TestOverlappingWritesNeverMissEachOther(t *testing.T) {
 	for _, tr := range testenv.PickRows(t, tours[:1], tours) {
 		experiment(t, tr.config, tui.Simulation{Seed: tr.seed, Clients: true}, func(p *program) {
 			p.press("space", "g").runCommands("step 120")
-			for _, at := range p.session().Time.Line() {
+			for _, at := range p.session().Timeline.Line() {
 				if got := narrate.Tell(at).Consequence; strings.Contains(got, "no node has both") {
 					p.t.Fatalf("%s, step %d: got %q, want no warning", tr, at.Step, got)
 				}
@@ -151,7 +151,7 @@ func TestEveryPutShowsWhoseCounterRises(t *testing.T) {
 	isPut := func(f engine.Fact) bool { return f.Kind == "put" && !strings.Contains(f.Value, " deleted") }
 	for _, tr := range testenv.Sample(t, listTours(configs, 1, 4), 24) {
 		tr.play(t, func(p *program, stop tourStop) {
-			if stop.command == "" && slices.ContainsFunc(p.session().Time.Cursor().Explain().Facts, isPut) && narrate.NewViolation(p.session().Time.Cursor()) < 0 {
+			if stop.command == "" && slices.ContainsFunc(p.session().Timeline.Cursor().Explain().Facts, isPut) && narrate.FindNewViolation(p.session().Timeline.Cursor()) < 0 {
 				p.expectWrapped("1 to its own counter.")
 			}
 		})
@@ -168,7 +168,7 @@ func BenchmarkCutCaption(b *testing.B) {
 
 	b.ReportAllocs()
 	for b.Loop() {
-		p.m.app.RunScreen.Run().View.Cache.Changed()
+		p.m.app.RunScreen.Run().View.Cache.Invalidate()
 		*m.app.UpToDate = false
 		m.View()
 	}

@@ -50,7 +50,7 @@ func TestTimeThatMerelyPassesCostsNoPress(t *testing.T) {
 		for range 30 {
 			p.expectNot("time passes").expectNextIsWhatForwardTakes()
 			forward = append(forward, p.press("right").step())
-			if p.session().Time.Cursor().Choice.Verb == engine.Wait {
+			if p.session().Timeline.Cursor().Choice.Verb == engine.Wait {
 				t.Fatalf("→ stops at the wait in step %d", p.step())
 			}
 		}

@@ -18,7 +18,7 @@ import (
 // recordLongRun returns a recording in simulated time with two branches, each long enough for its
 // states to be evicted.
 func recordLongRun(t *testing.T) *script.Script {
-	s, err := session.Play("raft", "servers=3", 1, presets.Protocols())
+	s, err := session.OpenFreePlay("raft", "servers=3", 1, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -28,7 +28,7 @@ func recordLongRun(t *testing.T) *script.Script {
 	for _, node := range []engine.NodeID{"S1", "S2"} {
 		s.Seek(100)
 		s.ToggleCrash(node)
-		for s.Time.Cursor().Step < 3*timeline.Window+100*len(s.Time.Branches()) {
+		for s.Timeline.Cursor().Step < 3*timeline.Window+100*len(s.Timeline.Branches()) {
 			if msg, on := s.Elapse(time.Minute); !on {
 				t.Fatal(msg)
 			}
@@ -51,7 +51,7 @@ func TestEveryKeyCopesWithEvictedStates(t *testing.T) {
 		p := start(t, 200, 60, Options{Open: recording, NoRecord: true, Layout: tui.Layouts[rng.IntN(2)]})
 		s := p.session()
 		s.PlayTo(session.AtEnd)
-		for _, step := range []int{s.Time.Cursor().Step, 3} {
+		for _, step := range []int{s.Timeline.Cursor().Step, 3} {
 			s.Seek(step)
 			for _, k := range []string{key, "enter", "left", keys[rng.IntN(len(keys))], "up", "esc"} {
 				p.press(k).m.View()

@@ -119,7 +119,7 @@ func TestKeysMoveBetweenKeyMoments(t *testing.T) {
 
 // recordCrashes returns five minutes of Raft with crashes alone and in bursts, and their steps.
 func recordCrashes(t *testing.T) (recording *script.Script, crashes []int) {
-	s, err := session.Play("raft", "", 1, presets.Protocols())
+	s, err := session.OpenFreePlay("raft", "", 1, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -128,7 +128,7 @@ func recordCrashes(t *testing.T) (recording *script.Script, crashes []int) {
 		s.Elapse(50 * time.Second)
 		for _, node := range burst {
 			s.ToggleCrash(node)
-			crashes = append(crashes, s.Time.Cursor().Step)
+			crashes = append(crashes, s.Timeline.Cursor().Step)
 		}
 		s.Elapse(10 * time.Second)
 		for _, node := range burst {

@@ -28,7 +28,7 @@ func TestEveryListedClusterSaysWhatItIsForAndOpensAScenario(t *testing.T) {
 	for _, name := range testenv.PickRows(t, []string{"etcd", "fast-paxos"}, names) {
 		t.Run(name, func(t *testing.T) {
 			experiment(t, name, tui.Simulation{Seed: 2, Clients: true}, func(p *program) {
-				p.waitFor(narrate.Capital(purposes[name])).expectOffer(narrate.Capital(purposes[name]), "! ")
+				p.waitFor(narrate.Capitalize(purposes[name])).expectOffer(narrate.Capitalize(purposes[name]), "! ")
 				protocol := p.world().Protocol().Name
 
 				p.press("!").repeat(20, "down").press("enter").expect("step 0 of")

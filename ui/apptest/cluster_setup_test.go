@@ -66,7 +66,7 @@ func TestReplayedClusterKeepsItsExperimentAndStaysACluster(t *testing.T) {
 		p.press("x", "3").runCommands("back 1")
 
 		p.press("e", "down", "down", "down", "down", "right").click("replay these steps").expect("W=3")
-		if at := p.session().Time.Cursor(); at.Step != written || at.Name != "written" || p.m.app.CurrentRun().Running {
+		if at := p.session().Timeline.Cursor(); at.Step != written || at.Name != "written" || p.m.app.CurrentRun().Running {
 			t.Errorf("got step %d with the mark %q, want a pause at the mark of step %d", at.Step, at.Name, written)
 		}
 		p.press("G").expectTaken("crash dev3").press("backspace").expect("Undone: the crash of C.").expectNot("script")

@@ -27,7 +27,7 @@ import (
 func clusterOptions(t testing.TB, config string, o Options) Options {
 	t.Helper()
 	name, overrides, _ := strings.Cut(config, " ")
-	s, err := session.Play(name, overrides, 0, presets.Protocols())
+	s, err := session.OpenFreePlay(name, overrides, 0, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -44,13 +44,13 @@ func withCluster(t *testing.T, config string, o Options, test func(p *program)) 
 
 func manualClients() Options { return Options{Play: &tui.Simulation{Seed: 1}} }
 
-func (p *program) world() *engine.World { return p.session().Time.Cursor().World }
-func (p *program) step() int            { return p.session().Time.Cursor().Step }
+func (p *program) world() *engine.World { return p.session().Timeline.Cursor().World }
+func (p *program) step() int            { return p.session().Timeline.Cursor().Step }
 
 // expectTaken checks that a step on the way to the cursor starts with a text.
 func (p *program) expectTaken(prefix string) *program {
 	p.t.Helper()
-	for at := p.session().Time.Cursor(); at.Parent != nil; at = at.Parent {
+	for at := p.session().Timeline.Cursor(); at.Parent != nil; at = at.Parent {
 		if strings.HasPrefix(at.Choice.Line(), prefix) {
 			return p
 		}
@@ -185,7 +185,7 @@ func (p *program) clickLink(a, b engine.HostID) *program {
 	c := p.m.Canvas()
 	for y := range p.height() {
 		for x := range p.width() {
-			if t := c.At(x, y); t == (network.Target{Host: a, Peer: b}) || t == (network.Target{Host: b, Peer: a}) {
+			if t := c.TargetAt(x, y); t == (network.Target{Host: a, Peer: b}) || t == (network.Target{Host: b, Peer: a}) {
 				return p.drag(x, y, x, y)
 			}
 		}
@@ -207,7 +207,7 @@ func TestRewoundClusterReplaysOrBranches(t *testing.T) {
 // recordCluster returns the recording of a cluster that has run for a while.
 func recordCluster(t testing.TB, protocol string, d time.Duration) *script.Script {
 	t.Helper()
-	s, err := session.Play(protocol, "", 1, presets.Protocols())
+	s, err := session.OpenFreePlay(protocol, "", 1, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -352,7 +352,7 @@ func BenchmarkRunningFrame(b *testing.B) {
 					b.Fatal(err)
 				}
 				r := m.app.CurrentRun()
-				for protocol != "paxos" && r.Time.Cursor().Step < 10_000 { // Paxos is idle once it has chosen
+				for protocol != "paxos" && r.Timeline.Cursor().Step < 10_000 { // Paxos is idle once it has chosen
 					r.Elapse(time.Second)
 				}
 				m.Update(size)

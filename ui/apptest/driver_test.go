@@ -391,7 +391,7 @@ func (p *program) locateNode(id engine.NodeID) (x, y int) {
 	for _, target := range []canvas.Target{network.Target{Host: engine.HostID(id)}, pane.NodeTarget(id)} {
 		for y := range p.height() {
 			for x := range p.width() {
-				if c.At(x, y) == target {
+				if c.TargetAt(x, y) == target {
 					return x, y
 				}
 			}
@@ -514,7 +514,7 @@ func (p *program) expectValidFrame() {
 func expectLegalChoices(t *testing.T, s *session.Session) {
 	t.Helper()
 	for _, r := range s.ListNextSteps() {
-		if err := s.Time.Cursor().World.Legal(r.Choice); !r.Prompt && (err == nil) != (r.Blocked == "") {
+		if err := s.Timeline.Cursor().World.Legal(r.Choice); !r.NeedsArguments && (err == nil) != (r.Blocked == "") {
 			t.Fatalf("%s is offered with Blocked = %q, but Legal = %v", r.Choice.Line(), r.Blocked, err)
 		}
 	}
@@ -525,8 +525,8 @@ func expectRecordingReplays(t *testing.T, s *session.Session) {
 	t.Helper()
 	s.History.LogCursor()
 	s.Journal.Close()
-	if s.Journal.Wrong != nil {
-		t.Fatal(s.Journal.Wrong)
+	if s.Journal.WriteErr != nil {
+		t.Fatal(s.Journal.WriteErr)
 	}
 	text := []byte(s.Journal.Text())
 	recording, err := script.Parse("recording", text)
@@ -537,10 +537,10 @@ func expectRecordingReplays(t *testing.T, s *session.Session) {
 	if err = cmp.Or(err, replay.Err); err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}
-	if got, want := countPoints(replay.Doc.Start()), countPoints(s.Time.Start()); got != want {
+	if got, want := countPoints(replay.Doc.Start()), countPoints(s.Timeline.Start()); got != want {
 		t.Errorf("replay has %d points, want %d", got, want)
 	}
-	if got, want := replay.Doc.Saved().At.World.Fingerprint(), s.Time.Cursor().World.Fingerprint(); got != want {
+	if got, want := replay.Doc.SavedPosition().At.World.Fingerprint(), s.Timeline.Cursor().World.Fingerprint(); got != want {
 		t.Errorf("replay ends in state %x, want %x", got, want)
 	}
 	if strings.Contains(string(text), "# scheduler:") {

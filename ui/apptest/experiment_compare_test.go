@@ -157,8 +157,8 @@ func TestEveryTwinCanBeCompared(t *testing.T) {
 		screen := openPresetWith(t, 80, 24, p.Name, Options{Layout: "presenter"}).compareWith(twin)
 		screen.clickThrough()
 		screen.expect("this run · ", "other run · ").expectValidFrame()
-		if got := screen.m.app.RunScreen.Pairing().Right.Step; second.Run != nil && got != len(second.Run)-1 {
-			t.Errorf("%s: the clicker left %s at step %d, want its last, %d", p.Name, twin, got, len(second.Run)-1)
+		if got := screen.m.app.RunScreen.Pairing().Right.Step; second.Points != nil && got != len(second.Points)-1 {
+			t.Errorf("%s: the clicker left %s at step %d, want its last, %d", p.Name, twin, got, len(second.Points)-1)
 		}
 		screen.resize(48, 14).expectValidFrame()
 	}
@@ -244,7 +244,7 @@ func TestClickerGoesBackThroughTheStepsOfBothRuns(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "paxos-old-entry", Options{Layout: "presenter"}).compareWith("raft-old-entry")
 	p.clickThrough()
 	steps := func() [2]int {
-		return [2]int{p.m.app.CurrentRun().Time.Cursor().Step, p.m.app.RunScreen.Pairing().Right.Step}
+		return [2]int{p.m.app.CurrentRun().Timeline.Cursor().Step, p.m.app.RunScreen.Pairing().Right.Step}
 	}
 	for from := steps(); from != [2]int{}; from = steps() {
 		p.press("pgup")
@@ -275,7 +275,7 @@ func TestScenarioTextUsesTheNamesOfThePicture(t *testing.T) {
 			for _, a := range e.Answers {
 				text += " " + a.Text + " " + a.Because
 			}
-			if want := narrate.OnScreen(w.System(), text); want != w.System().Protocol().Named(text) {
+			if want := narrate.WithDisplayNames(w.System(), text); want != w.System().Protocol().Named(text) {
 				t.Errorf("%s:%d: got %q, want %q", p.Name, e.Line, text, want)
 			}
 		}

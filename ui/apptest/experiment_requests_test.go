@@ -83,7 +83,7 @@ func TestExportLeavesOutAnUndoneFault(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		schedule := pace.NewSchedule(rundoc.Open(snapshot, p.session().Time.Start().World).Tour(rundoc.View{}))
+		schedule := pace.NewSchedule(rundoc.Open(snapshot, p.session().Timeline.Start().World).Tour(rundoc.View{}))
 		if got, want := len(schedule.Steps()), p.step()+1; got != want {
 			t.Errorf("steps in the export = %d, want %d", got, want)
 		}
@@ -140,7 +140,7 @@ func BenchmarkFaultAfterAnHour(b *testing.B) {
 		m.View()
 
 		b.Run(config+"/fault", func(b *testing.B) {
-			at := s.Time.Cursor()
+			at := s.Timeline.Cursor()
 			for b.Loop() {
 				s.Sim.Seed++ // or the table of draws would be reused
 				s.ToggleCrash(nodes[0])
@@ -151,10 +151,10 @@ func BenchmarkFaultAfterAnHour(b *testing.B) {
 		})
 
 		for range 6 - len(nodes) {
-			for len(s.Time.Cursor().World.Flight()) == 0 {
+			for len(s.Timeline.Cursor().World.Flight()) == 0 {
 				s.Step()
 			}
-			s.Take(s.Time.Cursor().World.Flight()[0].Choice(engine.DupMsg))
+			s.Take(s.Timeline.Cursor().World.Flight()[0].Choice(engine.DupMsg))
 			elapse(b, s, time.Second)
 		}
 		for _, node := range nodes {

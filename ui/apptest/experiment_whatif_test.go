@@ -18,7 +18,7 @@ func TestLectureGoesOnAfterAWhatIfAtAnyPress(t *testing.T) {
 	for _, n := range testenv.Sample(t, presses, 15) {
 		for _, fault := range testenv.PickNamed(t, [][]string{{"x", "2"}, {"d", "enter"}, {"#", "enter"}}, "d enter") {
 			p := start(t, 80, 24, Options{First: true, NoRecord: true}).repeat(n, "pgdown")
-			left := p.session().Time.Cursor()
+			left := p.session().Timeline.Cursor()
 			if fault[0] != "x" && len(p.world().Flight()) == 0 {
 				continue
 			}
@@ -32,7 +32,7 @@ func TestLectureGoesOnAfterAWhatIfAtAnyPress(t *testing.T) {
 				p.press("pgdown")
 			}
 			p.expect("your run stays at step").press("pgdown").expect("Back at the script")
-			if at := p.session().Time.Cursor(); at != left {
+			if at := p.session().Timeline.Cursor(); at != left {
 				t.Fatalf("press %d, %v: back at %s, want %s", n, fault, at.ID(), left.ID())
 			}
 			p.press("pgdown").expectNot("what-if")

@@ -129,7 +129,7 @@ func verdictOf(s *session.Session) string {
 // checkStepNumbers opens a file at its end, and in the middle. The steps from there on are kept ones, and plain mode
 // has the screen's verdict, on a terminal and in a pipe.
 func checkStepNumbers(t *testing.T, path string, whole *session.Session) {
-	last := whole.Time.Cursor().Step
+	last := whole.Timeline.Cursor().Step
 	for _, at := range []string{tui.AtEnd, strconv.Itoa((last + 1) / 2)} {
 		screen := openRecordingAt(t, path, at)
 		verdict := verdictOf(screen)
@@ -147,9 +147,9 @@ func checkStepNumbers(t *testing.T, path string, whole *session.Session) {
 			t.Errorf("at %s: want the verdict %q, got on a terminal:\n%s\nand in a pipe:\n%s", at, verdict, &terminal, pipe)
 		}
 
-		for screen = openRecordingAt(t, path, at); at != tui.AtEnd && screen.Time.Cursor().Step < last; screen.Step() {
-			p := screen.Time.Cursor()
-			if inWhole := whole.Time.Find(p.ID()); inWhole != nil && whole.Moments.IsHidden(inWhole) {
+		for screen = openRecordingAt(t, path, at); at != tui.AtEnd && screen.Timeline.Cursor().Step < last; screen.Step() {
+			p := screen.Timeline.Cursor()
+			if inWhole := whole.Timeline.Find(p.ID()); inWhole != nil && whole.Moments.IsHidden(inWhole) {
 				t.Fatalf("from step %s, got to the undone step %s, %s", at, p.ID(), p.Choice.Line())
 			}
 			if _, hasNext := screen.NextChoice(); !hasNext {
@@ -161,7 +161,7 @@ func checkStepNumbers(t *testing.T, path string, whole *session.Session) {
 
 // checkCopies compares the endings and the verdict of a file's link and of a trim with those of the file.
 func checkCopies(t *testing.T, path string, screen *session.Session) {
-	line := screen.Time.Line()
+	line := screen.Timeline.Line()
 	if begin, end := screen.Journal.Trim(); begin+end > 0 || screen.History.Doc().Trim().Through != nil || len(line) < 3 {
 		return // the copies leave steps out
 	}
@@ -189,7 +189,7 @@ func checkCopies(t *testing.T, path string, screen *session.Session) {
 // wantSameExperiment compares a copy with the endings of the original that pass through a point.
 func wantSameExperiment(t *testing.T, what string, copied, original *session.Session, through *timeline.Point) {
 	t.Helper()
-	if got, want := listEndings(copied, copied.Time.Start()), listEndings(original, through); !slices.Equal(got, want) {
+	if got, want := listEndings(copied, copied.Timeline.Start()), listEndings(original, through); !slices.Equal(got, want) {
 		t.Errorf("%s has the endings\n%s\nwant\n%s", what, strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
 	if got, want := verdictOf(copied), verdictOf(original); got != want {

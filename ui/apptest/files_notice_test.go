@@ -34,7 +34,7 @@ func TestFileWithANoticeOpensWhereItWouldWithout(t *testing.T) {
 				return start(t, 120, 35, Options{Open: s, Name: "recording", At: at, NoRecord: true})
 			}
 
-			got, want := open("99").expect("encoding 99").session().Time, open("10").session().Time
+			got, want := open("99").expect("encoding 99").session().Timeline, open("10").session().Timeline
 			if got.Cursor().ID() != want.Cursor().ID() || got.CurrentBranch().Name != want.CurrentBranch().Name {
 				t.Errorf("%q at %q: got point %s, want %s", trim, at, got.Cursor().ID(), want.Cursor().ID())
 			}

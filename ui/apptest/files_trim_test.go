@@ -72,7 +72,7 @@ func TestTrimmedLectureKeepsItsEndings(t *testing.T) {
 		},
 		"an end in another ending": {
 			func(p *program) {
-				p.session().Jump(p.session().Time.Find("a6"))
+				p.session().Jump(p.session().Timeline.Find("a6"))
 				p.press("left", "e")
 			},
 			[]string{second, third, tail}, []string{first},
@@ -102,7 +102,7 @@ func TestScriptThatEndsWithADueRequestGoesOnWithIt(t *testing.T) {
 		t.Fatal(err)
 	}
 	p := start(t, 80, 24, Options{Open: s, Name: "queue", At: tui.AtEnd, NoRecord: true}).press("right")
-	if got, want := p.session().Time.Cursor().Choice.Line(), "call c1 get k"; got != want {
+	if got, want := p.session().Timeline.Cursor().Choice.Line(), "call c1 get k"; got != want {
 		t.Errorf("got the step %q, want %q", got, want)
 	}
 }

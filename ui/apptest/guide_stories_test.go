@@ -32,7 +32,7 @@ func TestStoryFirstFiveMinutes(t *testing.T) {
 func TestStoryBackoffEndsLivelock(t *testing.T) {
 	p := openPreset(t, 120, 40, "duelling-proposers").stepTo(12).expect("Nobody tells P1")
 	p.press("home")
-	for p.session().Time.Cursor().Name != "duel" {
+	for p.session().Timeline.Cursor().Name != "duel" {
 		p.press("right")
 	}
 	p.expect("promised 2.P2").expectNot("★ chosen")
@@ -43,14 +43,14 @@ func TestStoryBackoffEndsLivelock(t *testing.T) {
 
 func TestStoryLostPromiseBreaksAgreement(t *testing.T) {
 	p := openPreset(t, 80, 24, "promise-lost").expect("rule off: persist-promise")
-	for p.session().Time.Cursor().Step < 12 { // playing pauses at each chapter
+	for p.session().Timeline.Cursor().Step < 12 { // playing pauses at each chapter
 		p.playUntilPaused()
 	}
 	p.expect("✗ ‘promises only rise’ violated", "A2 crashes and forgets that it promised 2.P2.")
 	p.runCommands(`until broken("PROMISE-MONO")`).expect("It is already true here").runCommands(`until broken("AGREE")`)
 	p.expect("Ask P2 what it promised", "A question is open").press("2").expect("· right").runCommands(`until broken("AGREE")`).expect("A2 accepts pear in 1.P1")
 	p.runCommands(`until broken("AGREE")`).expect(`Stopped: broken("AGREE") holds here`, "✗ agreement violated")
-	for p.session().Time.Next() != nil || p.session().IsScriptNext() {
+	for p.session().Timeline.Next() != nil || p.session().IsScriptNext() {
 		p.press("right")
 	}
 	p.press("y").expect("Agreement violated: pear is chosen in 1.P1 (A1, A2), and apple in").press("y")
@@ -83,7 +83,7 @@ func TestStoryPartitionCreatesSiblings(t *testing.T) {
 	p.expect("c2's get of lunch returns pasta and soup").runCommands("call c2 put lunch stew via C").takeChoice("deliver c2>C").expect("stew")
 	p.takeChoice("deliver C>A put c2.3").takeChoice("deliver C>B put c2.3").takeChoice("deliver A>B put").takeChoice("deliver B>A put")
 	for _, n := range []engine.NodeID{"dev1", "dev2", "dev3"} {
-		if got := p.session().Time.Cursor().World.Node(n).Fields()[0].Text; !strings.HasPrefix(got, "stew") {
+		if got := p.session().Timeline.Cursor().World.Node(n).Fields()[0].Text; !strings.HasPrefix(got, "stew") {
 			t.Errorf("%s holds %s, want stew", n, got)
 		}
 	}

@@ -19,7 +19,7 @@ func onEachSeed(t *testing.T, protocol, with string, clients bool, walk func(p *
 	for seed := range uint64(testenv.Pick(1, 20)) {
 		t.Run(fmt.Sprint("seed ", seed+1), func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				s, err := session.Play(protocol, with, 0, presets.Protocols())
+				s, err := session.OpenFreePlay(protocol, with, 0, presets.Protocols())
 				if err != nil {
 					t.Fatal(err)
 				}

@@ -22,7 +22,7 @@ import (
 func recordSteps(b *testing.B, protocol string, steps int) *script.Script {
 	m := newBenchModel(b, clusterOptions(b, protocol, Options{}))
 	r := m.app.CurrentRun()
-	for r.Time.Cursor().Step < steps {
+	for r.Timeline.Cursor().Step < steps {
 		r.Step()
 	}
 

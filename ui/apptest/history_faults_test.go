@@ -42,7 +42,7 @@ func TestArrowAndPageDownSkipTheSameFalseStart(t *testing.T) {
 			t.Fatalf("want a false start and one ending in\n%s", text)
 		}
 		for presses := 0; presses < 20 && !strings.Contains(p.screenText(), "The recording ends here"); presses++ {
-			if at := p.press(key).session().Time.Cursor(); !replay.Has(at) {
+			if at := p.press(key).session().Timeline.Cursor(); !replay.Has(at) {
 				t.Fatalf("%s shows %s of the false start", key, at.ID())
 			}
 		}

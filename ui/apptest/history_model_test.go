@@ -134,7 +134,7 @@ func contentOf(d *rundoc.Doc) *runContent {
 		at := pathOf(stop.At)
 		c.steps[at] = cmp.Or(stop.At.Choice.Line(), "start")
 		c.addFaults(stop.Visit)
-		for _, word := range listNotesOf(stop.Says) {
+		for _, word := range listNotesOf(stop.Entries) {
 			c.notes[word], c.noteOrder = at, appendIfNew(c.noteOrder, word)
 		}
 	}

@@ -51,10 +51,10 @@ func (s shownSoFar) addCursor(session *session.Session) {
 	s.addLine(cursor.At)
 
 	for _, stop := range append(slices.Clone(session.History.Line()[:cursor.At.Step+1]), cursor) {
-		for _, e := range stop.Says {
+		for _, e := range stop.Entries {
 			s.texts[e.Text] = true
 		}
-		for _, e := range cutAfterOpenQuestion(session, stop.Says) {
+		for _, e := range cutAfterOpenQuestion(session, stop.Entries) {
 			for _, word := range listNotesIn(e.Text) {
 				s.notes[word] = true
 			}
@@ -85,7 +85,7 @@ func (h *historyTrial) checkSecrecy() {
 	s := h.session()
 	h.shown.addCursor(s)
 
-	line := s.Time.Line()
+	line := s.Timeline.Line()
 	h.judge(lawTimeline, h.shown.findUnshownStep("the timeline", []stepPath{pathOf(line[len(line)-1])}))
 	if h.isLesson() && h.checks(lawLesson, lawTimeline) {
 		h.checkLessonLog()
@@ -97,12 +97,12 @@ func (h *historyTrial) checkSecrecy() {
 
 func (h *historyTrial) checkLessonLog() {
 	var tips []stepPath
-	for _, b := range h.session().Time.Branches() {
+	for _, b := range h.session().Timeline.Branches() {
 		tips = append(tips, pathOf(b.Tip()))
 	}
 	h.judge(lawTimeline, h.shown.findUnshownStep("the tree", tips))
 
-	log, err := script.Parse("log", []byte(h.session().Journal.Whole()))
+	log, err := script.Parse("log", []byte(h.session().Journal.CompleteText()))
 	if err != nil {
 		h.judge(lawLesson, err.Error())
 		return
@@ -114,7 +114,7 @@ func (h *historyTrial) checkLessonLog() {
 	}
 
 	var steps []stepPath
-	for _, v := range rundoc.Open(log, h.session().Time.Start().State()).Visits() {
+	for _, v := range rundoc.Open(log, h.session().Timeline.Start().State()).Visits() {
 		steps = append(steps, pathOf(v.At))
 	}
 	h.judge(lawLesson, h.shown.findUnshownStep("the log", steps))
@@ -129,9 +129,9 @@ func (h *historyTrial) checkFollower() {
 	}
 
 	listVisible := func(s *session.Session) []string {
-		return listNotesOf(cutAfterOpenQuestion(s, s.History.Cursor().Says))
+		return listNotesOf(cutAfterOpenQuestion(s, s.History.Cursor().Entries))
 	}
-	h.judge(lawFollower, describeIfOther("the follower", []stepPath{pathOf(follower.Time.Cursor())}, "the presenter", []stepPath{pathOf(h.cursor())}))
+	h.judge(lawFollower, describeIfOther("the follower", []stepPath{pathOf(follower.Timeline.Cursor())}, "the presenter", []stepPath{pathOf(h.cursor())}))
 	if !presenter.Lesson.Quizzing { // the projector hides the notes then
 		h.judge(lawFollower, describeIfOther("the follower", listVisible(follower), "the presenter", listVisible(presenter)))
 	}
@@ -152,7 +152,7 @@ func (h *historyTrial) checkFollower() {
 		h.judge(lawFeed, err.Error())
 		return
 	}
-	content := contentOf(rundoc.Open(feed, presenter.Time.Start().State()))
+	content := contentOf(rundoc.Open(feed, presenter.Timeline.Start().State()))
 	h.judge(lawFeed, h.model.findRevival(content))
 	h.judge(lawFeed, h.shown.findUnshownStep("the feed", slices.Collect(maps.Keys(content.steps))))
 }
@@ -165,7 +165,7 @@ func (h *historyTrial) search(n int) {
 	for _, v := range s.History.Doc().Visits() {
 		for _, e := range v.Text() {
 			texts = append(texts, strings.SplitN(e.Text, "\n", 2)[0])
-			if e.Kind == script.Ask && s.Lesson.Answers[e] == 0 && (!s.History.IsRevealed(v) || v.At == s.Furthest()) {
+			if e.Kind == script.Ask && s.Lesson.Answers[e] == 0 && (!s.History.IsRevealed(v) || v.At == s.LastRevealedPoint()) {
 				limit = min(limit, v.ID)
 			}
 		}

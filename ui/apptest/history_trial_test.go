@@ -84,7 +84,7 @@ func (h *historyTrial) judge(law historyLaw, problem string) {
 	h.verdicts[law] = problem
 }
 
-func (h *historyTrial) cursor() *timeline.Point { return h.session().Time.Cursor() }
+func (h *historyTrial) cursor() *timeline.Point { return h.session().Timeline.Cursor() }
 func (h *historyTrial) state() *engine.World    { return h.cursor().State() }
 func (h *historyTrial) isLesson() bool          { return slices.Contains(historyLessons, h.start) }
 
@@ -104,7 +104,7 @@ func (h *historyTrial) begin() {
 	case isScenario:
 		h.launch(Options{Open: preset.Script, Name: h.start})
 	default:
-		s, _ := session.Play(h.start, "", 0, presets.Protocols())
+		s, _ := session.OpenFreePlay(h.start, "", 0, presets.Protocols())
 		h.launch(Options{Open: s.Script, Name: h.start, Layout: "network", Play: &tui.Simulation{Seed: 3}})
 		h.press("space")
 		h.intervene(h.nameRequest(0))
@@ -419,7 +419,7 @@ func (h *historyTrial) nameRequest(n int) string {
 // request that still waits takes the user's later steps.
 func (h *historyTrial) undo() bool {
 	from, line := h.cursor(), slices.Clone(h.session().History.Line())
-	last, later := h.session().LastIntervention(), h.session().Time.Next()
+	last, later := h.session().LastIntervention(), h.session().Timeline.Next()
 	wasDelay := last.IsDelay()
 	cutsLater := !wasDelay && last.Point == nil && later != nil && !h.session().IsScripted(later)
 	h.keys = append(h.keys, "backspace")
@@ -443,7 +443,7 @@ func (h *historyTrial) undo() bool {
 // selectBranch opens the tree, and selects one of the branches that are accepted. It returns nil if there is none.
 func (h *historyTrial) selectBranch(n int, accepts func(*timeline.Branch) bool) *timeline.Branch {
 	h.key("T")
-	all := h.session().Time.Branches()
+	all := h.session().Timeline.Branches()
 	branches := slices.DeleteFunc(slices.Clone(all), func(b *timeline.Branch) bool { return !accepts(b) })
 	if len(branches) == 0 {
 		h.key("T")

@@ -72,7 +72,7 @@ func (h *historyTrial) watch(file string, c *runContent, layout, key string) his
 func (h *historyTrial) watchToEnd(p *program, c *runContent, key string) (told historyTelling) {
 	previous, repeats := "", 0
 	for range 300 {
-		cursor, screen := p.session().Time.Cursor(), p.screenText()
+		cursor, screen := p.session().Timeline.Cursor(), p.screenText()
 		at := pathOf(cursor)
 		if c.cut[at] && !p.session().History.Cursor().IsOwn {
 			h.judge(lawEndings, key+" comes to the undone "+at.String())

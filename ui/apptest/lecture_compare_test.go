@@ -58,7 +58,7 @@ func TestComparisonReachesFollowersWithItsQuestions(t *testing.T) {
 			if got := f.m.app.RunScreen.Pairing(); got.Right.World.Fingerprint() != want.Right.World.Fingerprint() || got.Contrast.Question != want.Contrast.Question {
 				t.Fatalf("%s sees step %d and %q, want step %d and %q", f.name, got.Right.Step, got.Contrast.Question, want.Right.Step, want.Contrast.Question)
 			}
-			if sentence := session.Did(want.Right); want.Question == nil && sentence != "" {
+			if sentence := session.SummarizeStep(want.Right); want.Question == nil && sentence != "" {
 				f.expect(strings.Join(strings.Fields(sentence)[:2], " "))
 			}
 			if card.Sides[i].Shapes == nil || card.Sides[i].Says == nil {

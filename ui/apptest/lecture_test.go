@@ -91,7 +91,7 @@ func parseScriptWithNotes(t *testing.T) *script.Script {
 // expectInSync checks that the attendee shows the presenter's state.
 func (a *attendee) expectInSync() *attendee {
 	a.t.Helper()
-	here, there := a.session().Time.Cursor(), a.presenter.session().Time.Cursor()
+	here, there := a.session().Timeline.Cursor(), a.presenter.session().Timeline.Cursor()
 	if status, _, _ := strings.Cut(a.screenText(), "\n"); !strings.HasSuffix(status, " live") {
 		a.expect("live · ")
 	}
@@ -157,7 +157,7 @@ func TestAttendeesFollowPlaylistVariantsAndLabels(t *testing.T) {
 	with.receive().expectInSync().expectNot("rule off")
 	p.press("t")
 	with.receive().expectInSync()
-	if ours, theirs := p.session().Time.Cursor().World.System().Labels(), with.session().Time.Cursor().World.System().Labels(); ours != theirs || ours == "plain" {
+	if ours, theirs := p.session().Timeline.Cursor().World.System().Labels(), with.session().Timeline.Cursor().World.System().Labels(); ours != theirs || ours == "plain" {
 		t.Errorf("the presenter has labels %s and the attendee %s, want the same, and not plain", ours, theirs)
 	}
 }
@@ -278,7 +278,7 @@ func TestAttendeesStayInSyncUnderRandomKeys(t *testing.T) {
 				if (l == off && !off.m.app.Follower.InSync()) || l.feedPosition != with.feedPosition {
 					continue
 				}
-				here, there := l.session().Time, p.session().Time
+				here, there := l.session().Timeline, p.session().Timeline
 				isAtSameStep := here.Cursor().Step == there.Cursor().Step && here.Cursor().World.Fingerprint() == there.Cursor().World.Fingerprint()
 				endsAtFork := there.Line()[len(there.Line())-1].Children() != nil // the script goes on with a step that nobody has seen
 				if !isAtSameStep || (l == with && !endsAtFork && len(here.Line()) != len(there.Line())) {

@@ -31,7 +31,7 @@ func (p *program) watchAnimation() (frames []string) {
 // openExerciseInMotion opens a lesson at its exercise, with animation.
 func openExerciseInMotion(t *testing.T, id string) *program {
 	p := openLesson(t, 80, 24, id, Options{NoRecord: true, Motion: true})
-	for p.reader().Card().Kind != session.YourTurn {
+	for p.reader().Card().Kind != session.ExerciseCard {
 		p.completeCard()
 	}
 	return p
@@ -46,7 +46,7 @@ func TestLessonsFlashNothing(t *testing.T) {
 		t.Run(l.ID, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				p := openLesson(t, 80, 24, l.ID, Options{NoRecord: true, Motion: true})
-				for p.reader().Card().Kind != session.Closing {
+				for p.reader().Card().Kind != session.RecapCard {
 					p.completeCard()
 					frames := p.watchAnimation()
 					at, _ := p.reader().Progress()
@@ -60,7 +60,7 @@ func TestLessonsFlashNothing(t *testing.T) {
 
 					pauses := 0
 					for _, step := range p.reader().RoutineSteps() {
-						text := session.Did(step.Point)
+						text := session.SummarizeStep(step.Point)
 						showing := slices.DeleteFunc(slices.Clone(routine), func(frame string) bool { return !strings.Contains(oneLine(frame), text) })
 						if len(showing) == 0 {
 							continue
@@ -94,7 +94,7 @@ func TestSolutionCanBeTypedWithoutWaiting(t *testing.T) {
 		t.Run(l.ID, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				p := openExerciseInMotion(t, l.ID)
-				for p.reader().Card().Kind == session.YourTurn {
+				for p.reader().Card().Kind == session.ExerciseCard {
 					before := p.session().Lesson.StepsTaken()
 					p.completeCard()
 					if p.session().Lesson.StepsTaken() == before {
@@ -109,7 +109,7 @@ func TestSolutionCanBeTypedWithoutWaiting(t *testing.T) {
 func TestNumberDoesNotAnswerAQuestionThatIsStillHidden(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := openLesson(t, 80, 24, "L3", Options{NoRecord: true, Motion: true})
-		for p.reader().Card().Kind != session.Asking {
+		for p.reader().Card().Kind != session.QuestionCard {
 			p.completeCard()
 		}
 		p.expect("enter skip").press("1").expect("1-3 answer").expectNot("✓ 1", "✗ 1")

@@ -46,9 +46,9 @@ func TestAnswerDoesNotMoveItsQuestion(t *testing.T) {
 	for _, lesson := range presets.Course() {
 		for _, size := range [][2]int{{80, 24}, {120, 35}} {
 			p := openLesson(t, size[0], size[1], lesson.ID, Options{NoRecord: true})
-			for r := p.reader(); r.Card().Kind != session.YourTurn && r.Card().Kind != session.Closing &&
+			for r := p.reader(); r.Card().Kind != session.ExerciseCard && r.Card().Kind != session.RecapCard &&
 				p.reader() == r; p.completeCard() {
-				if c := r.Card(); c.Kind == session.Asking && r.Run.Lesson.Answers[c.Entry] == 0 {
+				if c := r.Card(); c.Kind == session.QuestionCard && r.Run.Lesson.Answers[c.Entry] == 0 {
 					p.expectQuestionStays()
 				}
 			}

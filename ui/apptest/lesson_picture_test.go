@@ -15,7 +15,7 @@ func TestNarrationUsesOnlySymbolsThatAreDrawn(t *testing.T) {
 	symbol := regexp.MustCompile(`[●○]+|[★♥♛▸▶◆▼✂⊘]|\w+ \w+ ← \w+`)
 	for _, l := range allLessons() {
 		t.Run(l.ID, func(t *testing.T) {
-			for p := openLesson(t, 80, 24, l.ID, Options{NoRecord: true}); p.reader().Card().Kind != session.Closing; p.completeCard() {
+			for p := openLesson(t, 80, 24, l.ID, Options{NoRecord: true}); p.reader().Card().Kind != session.RecapCard; p.completeCard() {
 				text, screen := p.reader().Card().Text, oneLine(p.cardText())
 				for _, s := range symbol.FindAllString(text, -1) {
 					if strings.Count(screen, s) <= strings.Count(text, s) {

@@ -17,7 +17,7 @@ func (p *program) readPlaces() map[string]string {
 	for y, row := range strings.Split(c.String(), "\n") {
 		previous := ""
 		for x, r := range []rune(row) {
-			target, _ := c.At(x, y).(network.Target)
+			target, _ := c.TargetAt(x, y).(network.Target)
 			place := fmt.Sprint(target.Host, ">", target.Peer, " ", target.Choice.Line())
 			if target == (network.Target{}) || target.Peer == "L1" || target.Choice.To == "L1" {
 				previous = ""

@@ -121,7 +121,7 @@ func TestNetworkLayoutHasRoomForEveryScenario(t *testing.T) {
 					p.locateNode(engine.NodeID(h))
 				}
 			}
-			entries := p.m.app.CurrentRun().View.Heard()
+			entries := p.m.app.CurrentRun().View.VisibleEntries()
 			if q := p.session().Lesson.Question(); q != nil {
 				entries = []*script.Entry{q}
 			}

@@ -28,7 +28,7 @@ func (p *program) locateCards() map[engine.HostID]canvas.Rect {
 	c := p.m.Canvas()
 	for y := range p.height() {
 		for x := range p.width() {
-			target, _ := c.At(x, y).(network.Target)
+			target, _ := c.TargetAt(x, y).(network.Target)
 			if target.Host == "" || target.Peer != "" {
 				continue
 			}
@@ -104,7 +104,7 @@ func (p *program) findWrongTraffic(isAbandoned func(*engine.Message) bool) strin
 	counted := r.Network().Layout(view, 80, 17).Undrawn
 
 	if r.Lesson.HasOpenQuestion() {
-		view.Abandoned, view.Spare = nil, nil
+		view.Abandoned, view.IsObsolete = nil, nil
 		if want := r.Network().Layout(view, 80, 17).Undrawn; !slices.Equal(counted, want) {
 			return fmt.Sprintf("got %d messages only counted at a question, want %d", len(counted), len(want))
 		}
@@ -112,7 +112,7 @@ func (p *program) findWrongTraffic(isAbandoned func(*engine.Message) bool) strin
 	}
 
 	// A calm picture still draws the messages since the latest request or timeout.
-	began := p.session().Time.Cursor()
+	began := p.session().Timeline.Cursor()
 	for began.Parent != nil && began.Choice.Verb != engine.CallOp && began.Choice.Verb != engine.FireTimer {
 		began = began.Parent
 	}
@@ -130,7 +130,7 @@ func (p *program) findWrongTraffic(isAbandoned func(*engine.Message) bool) strin
 func TestScenarioKeepsStillAndCountsWhatItAbandons(t *testing.T) {
 	for _, scenario := range samplePresets(t, 240) {
 		p := openPreset(t, 80, 24, scenario.Name)
-		isAbandoned := newAbandonedFilter(scenario.Script, p.session().Time.Start().World)
+		isAbandoned := newAbandonedFilter(scenario.Script, p.session().Timeline.Start().World)
 		badge := p.locateBadgeWhilePlaying()
 		for presses := 0; presses < 40 && p.session().NextUnrevealedMove() != nil; presses++ {
 			if got := p.locateBadgeWhilePlaying(); got < 0 || got != badge {
@@ -140,12 +140,12 @@ func TestScenarioKeepsStillAndCountsWhatItAbandons(t *testing.T) {
 				t.Errorf("%s, step %d: %s:\n%s", scenario.Name, p.step(), defect, p.screenText())
 			}
 
-			step, end := p.session().Time.Cursor().Step, p.session().Time.Branches()
+			step, end := p.session().Timeline.Cursor().Step, p.session().Timeline.Branches()
 			if p.session().Lesson.Question() != nil {
 				p.readPages() // the question may have a page of its own
 				before := p.locateCards()
 				after := p.press(p.answerKey()).locateCards()
-				isSameText := p.session().Lesson.Question() == nil && p.session().Time.Cursor().Step == step
+				isSameText := p.session().Lesson.Question() == nil && p.session().Timeline.Cursor().Step == step
 				isInPlace := func(a, b canvas.Rect) bool { // a line that the question hid may fill the gap below its card
 					return a.X == b.X && a.Y == b.Y && a.W == b.W
 				}
@@ -157,7 +157,7 @@ func TestScenarioKeepsStillAndCountsWhatItAbandons(t *testing.T) {
 
 			before, _ := p.turnPages().locateCursor()
 			after, _ := p.press("right").locateCursor()
-			isStepForward := p.session().Time.Cursor().Step == step+1 && len(p.session().Time.Branches()) == len(end)
+			isStepForward := p.session().Timeline.Cursor().Step == step+1 && len(p.session().Timeline.Branches()) == len(end)
 			if isStepForward && after >= 0 && after < before {
 				t.Errorf("%s: after step %d the cursor moves back from column %d to %d", scenario.Name, step, before, after)
 			}
@@ -253,7 +253,7 @@ func TestLargerWindowGivesThePictureTheRoom(t *testing.T) {
 				bottom = max(bottom, card.Y+card.H)
 
 				// Beside a hash ring, a store's client may give its frame for the history above the network.
-				w := p.session().Time.Cursor().World
+				w := p.session().Timeline.Cursor().World
 				mayLoseFrame := w.HashRing() != nil && w.System().Role(engine.NodeID(host)).Client && strings.Contains(p.screenText(), "z hides it")
 				if was := small[host].H; card.H < min(was, 3) && !mayLoseFrame {
 					t.Errorf("%s at %v: %s has %d lines, and %d at 100x30", scenario.Name, size, host, card.H, was)

@@ -61,7 +61,7 @@ func TestPresenterTellsEveryActionUnlessAHeadlineHasThePoint(t *testing.T) {
 		{"raft-removed-leader", 11, "S1 steps down"},
 	} {
 		p := openPresetWith(t, 80, 24, c.scenario, Options{Layout: "presenter"})
-		for presses := 0; p.session().Time.Cursor().Step < c.step && presses < 100; presses++ {
+		for presses := 0; p.session().Timeline.Cursor().Step < c.step && presses < 100; presses++ {
 			if p.session().Lesson.Question() != nil {
 				p.press(p.answerKey())
 			}
@@ -78,7 +78,7 @@ func TestPresenterShowsAReasonWholeOrNotAtAll(t *testing.T) {
 	omitted := 0
 	p := openPresetWith(t, 52, 24, "raft-basic", Options{Layout: "presenter"}).press("O")
 	for range 20 {
-		step := narrate.Step(p.press("right").session().Time.Cursor().Explain())
+		step := narrate.Step(p.press("right").session().Timeline.Cursor().Explain())
 		screen := strings.Join(strings.Fields(p.screenText()), " ")
 		if _, furtherActions := prose.CutSentence(step.Did); furtherActions == "" || !strings.Contains(screen, step.Did) {
 			continue

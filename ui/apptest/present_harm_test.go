@@ -48,13 +48,13 @@ func forEachPresentedStep(t *testing.T, names []string, check func(t *testing.T,
 func TestPresenterStatesTheViolationOfEachStep(t *testing.T) {
 	names := []string{"votes-added-up", "tail-violation", "naive-quorum", "naive-paxos", "overlap-is-no-order"}
 	forEachPresentedStep(t, names, func(t *testing.T, p *program) {
-		events := narrate.Tell(p.session().Time.Cursor()).Events
+		events := narrate.Tell(p.session().Timeline.Cursor()).Events
 		first := slices.IndexFunc(events, func(e narrate.Event) bool { return e.Kind == narrate.Violated && !e.IsAside })
 		if first < 0 {
 			return
 		}
 
-		property := engine.Property{Name: events[first].Name, Breach: events[first].Breach}
+		property := engine.Property{Name: events[first].Name, Breach: events[first].Anomaly}
 		if want := "✗ " + property.Broke() + ":"; !strings.Contains(presenterText(p.screenText()), want) {
 			t.Errorf("got\n%s\nwant %q", p.screenText(), want)
 		}
@@ -63,7 +63,7 @@ func TestPresenterStatesTheViolationOfEachStep(t *testing.T) {
 
 func TestPresenterTellsWhatANodeDoesWithARuleOff(t *testing.T) {
 	forEachPresentedStep(t, []string{"raft-stale-config", "raft-log-lost"}, func(t *testing.T, p *program) {
-		step := p.session().Time.Cursor().Explain()
+		step := p.session().Timeline.Cursor().Explain()
 		if step == nil || p.m.app.RunScreen.Run().IsAnnouncing() {
 			return
 		}

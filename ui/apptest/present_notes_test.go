@@ -79,7 +79,7 @@ func TestTalkRunsAWholeLesson(t *testing.T) {
 	l, _ := presets.FindLesson("L1")
 	answers := func(n int) (wrong, right string) {
 		q := l.Questions()[n]
-		order := narrate.Order("", q)
+		order := narrate.ShuffleAnswers("", q)
 		place := func(is bool) string {
 			return strconv.Itoa(1 + slices.IndexFunc(order, func(i int) bool { return q.Answers[i].Right == is }))
 		}

@@ -301,7 +301,7 @@ func TestChangingARecordingDoesNotShowItsFuture(t *testing.T) {
 	} {
 		p := present(t, 120, 35, entryOf(t, "lecture", a.text())).runCommands("goto 1")
 		change(p)
-		if got := len(p.session().Time.Line()) - 1; got != 1 {
+		if got := len(p.session().Timeline.Line()) - 1; got != 1 {
 			t.Errorf("the timeline has %d steps, want 1:\n%s", got, p.screenText())
 		}
 		p.expectNot("A2 down", "Later").pressUntil("pgdown", "Later.")

@@ -145,7 +145,7 @@ func TestUndoingARepeatedEndingKeepsThePlayedOne(t *testing.T) {
 		want := map[int][]string{0: {"", ""}, 1: {"", "undone from step 4 on"}}[len(added)]
 		for _, s := range []*session.Session{p.session(), reopened} {
 			var got []string
-			for _, b := range s.Time.Branches() {
+			for _, b := range s.Timeline.Branches() {
 				got = append(got, s.Journal.BranchStatus(b))
 			}
 			if !slices.Equal(got, want) {
@@ -186,7 +186,7 @@ func TestContinuedScenarioLacksADeletedNote(t *testing.T) {
 	kept := p.session().Journal.Annotation(script.Narrate)
 	p.runCommands("goto 2").session().Finish()
 
-	recording, _, err := recfile.Load("recording", []byte(p.session().Journal.Whole()))
+	recording, _, err := recfile.Load("recording", []byte(p.session().Journal.CompleteText()))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -158,9 +158,9 @@ func TestGivingALectureWithAWhatIfAndSavingItKeepsItsStops(t *testing.T) {
 			}
 
 			p := presentFile(t, "lecture.synod").repeat(presses, "pgdown")
-			left := p.session().Time.Cursor()
+			left := p.session().Timeline.Cursor()
 			p.runCommands("crash A2").pressUntil("pgdown", "Back at the script")
-			if at := p.session().Time.Cursor(); at != left {
+			if at := p.session().Timeline.Cursor(); at != left {
 				t.Errorf("after %d presses: back at %s, want %s", presses, at.ID(), left.ID())
 			}
 			if endsLecture {

@@ -330,7 +330,7 @@ func TestPlayingFromAForkKeepsToTheEndingOnTheScreen(t *testing.T) {
 func TestRecordingReopensOnTheEndingThatWasEdited(t *testing.T) {
 	p := openEndings(t, filesWithThreeEndings()["written"], "").pressUntil("right", "Anote2").press(`"`).submit(" More.")
 	p.session().Finish()
-	recording, _, err := recfile.Load("recording", []byte(p.session().Journal.Whole()))
+	recording, _, err := recfile.Load("recording", []byte(p.session().Journal.CompleteText()))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -368,7 +368,7 @@ func TestContinuedScenarioHasAnEditedNoteOnce(t *testing.T) {
 	want := p.session().Journal.Annotation(script.Narrate)
 	p.session().Finish()
 
-	recording, _, err := recfile.Load("recording", []byte(p.session().Journal.Whole()))
+	recording, _, err := recfile.Load("recording", []byte(p.session().Journal.CompleteText()))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -35,7 +35,7 @@ type author struct {
 }
 
 func newAuthor(t testing.TB, protocol string) author {
-	s, err := session.Play(protocol, "", 11, presets.Protocols())
+	s, err := session.OpenFreePlay(protocol, "", 11, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -46,9 +46,9 @@ func newAuthor(t testing.TB, protocol string) author {
 
 func (a author) stepTo(step int) author {
 	a.t.Helper()
-	for at := a.Time.Cursor(); at.Step < step; at = a.Time.Cursor() {
+	for at := a.Timeline.Cursor(); at.Step < step; at = a.Timeline.Cursor() {
 		a.Step()
-		if a.Time.Cursor() == at {
+		if a.Timeline.Cursor() == at {
 			a.t.Fatalf("the cluster is idle at step %d", at.Step)
 		}
 	}
@@ -58,7 +58,7 @@ func (a author) stepTo(step int) author {
 // toggle crashes or restarts a node, and returns that step's number.
 func (a author) toggle(node engine.NodeID) int {
 	a.ToggleCrash(node)
-	return a.Time.Cursor().Step
+	return a.Timeline.Cursor().Step
 }
 
 func (a author) annotate(kind script.EntryKind, text string) {
@@ -115,7 +115,7 @@ func recordLookBack(t *testing.T) string {
 	a.toggle("A2")
 	a.stepTo(19).Seek(15)
 	a.Finish()
-	return a.Journal.Whole()
+	return a.Journal.CompleteText()
 }
 
 func parseRecording(t testing.TB, text string) *script.Script {
@@ -285,7 +285,7 @@ func TestFaultAtTheEndOfATrimIsInTheAutomaticRecording(t *testing.T) {
 	s := view(t, recordSample(t, "paxos", "trimmed").text, Options{}).press("G").runCommands("crash L1").press("right").session()
 	s.Finish()
 	t.Chdir(t.TempDir())
-	writeOwnFile(t, s.Journal.Whole())
+	writeOwnFile(t, s.Journal.CompleteText())
 	openSavedFile(t, "mine.synod").press("G").expect(textOfClosing, "L1 crashed")
 }
 
@@ -297,7 +297,7 @@ func TestViewerStopsAtARequestThatTheAuthorLeftQueued(t *testing.T) {
 	if a.Queued() == nil {
 		t.Fatal("the request is not queued")
 	}
-	view(t, a.text(), Options{NoRecord: true}).hold("right").expect("The recording ends here.").expectAtStep(a.Time.Cursor().Step)
+	view(t, a.text(), Options{NoRecord: true}).hold("right").expect("The recording ends here.").expectAtStep(a.Timeline.Cursor().Step)
 }
 
 func TestViewerIsNotOfferedToUndoTheAuthorsFault(t *testing.T) {
@@ -333,7 +333,7 @@ func TestReplayListHidesAnAutomaticRecordingOnlyWhileASavedFileHasItAll(t *testi
 		_, err = automatic.WriteString(whole)
 	}
 	saved := filepath.Join(t.TempDir(), "mine.synod")
-	if err != nil || automatic.Close() != nil || document.Remember(saved) != nil {
+	if err != nil || automatic.Close() != nil || document.AddToSaved(saved) != nil {
 		t.Fatal("cannot prepare the data folder", err)
 	}
 
@@ -384,7 +384,7 @@ func TestRandomMovingKeysStayInTheRecording(t *testing.T) {
 			m.press(key).expectValidFrame()
 
 			isInTrim := sample.first == 0 || (sample.first <= m.step() && m.step() <= sample.last)
-			if s := m.session(); !s.IsScripted(s.Time.Cursor()) || !isInTrim {
+			if s := m.session(); !s.IsScripted(s.Timeline.Cursor()) || !isInTrim {
 				t.Fatalf("seed %d: %q have left the recording:\n%s", seed, pressed, m.screenText())
 			}
 		}
@@ -405,7 +405,7 @@ func BenchmarkSkipToFault(b *testing.B) {
 					b.Fatal(err)
 				}
 				m.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
-				for _, cmd := m.Update(keyMsg(key)); m.app.CurrentRun().Time.Cursor().Step <= 2000; {
+				for _, cmd := m.Update(keyMsg(key)); m.app.CurrentRun().Timeline.Cursor().Step <= 2000; {
 					_, cmd = m.Update(cmd())
 				}
 				m.View()
@@ -502,15 +502,15 @@ func TestPlayingOnKeepsTheViewersDelayAndUndo(t *testing.T) {
 	for _, isReplay := range []bool{false, true} {
 		for _, key := range []string{"space", "pgdown"} {
 			p := view(t, a.text(), Options{Replay: isReplay}).runCommands("goto 6").press("backspace").expect("Undone")
-			if next := p.expectAtStep(crash - 1).playOneStep(key).session().Time.Cursor(); next.Step >= crash && p.session().IsScripted(next) {
+			if next := p.expectAtStep(crash - 1).playOneStep(key).session().Timeline.Cursor(); next.Step >= crash && p.session().IsScripted(next) {
 				t.Errorf("%s after an undo: got the recorded step %s, want the cluster to run on", key, next.Choice.Line())
 			}
 		}
 
 		p := view(t, a.text(), Options{Replay: isReplay}).runCommands("goto 6", fmt.Sprint("goto ", crash))
-		arrival := p.session().Time.Next().Choice
+		arrival := p.session().Timeline.Next().Choice
 		p.runCommands("delay " + string(arrival.From) + ">" + string(arrival.To)).playOneStep("space").expect("delayed")
-		if p.session().Time.Cursor().Choice == arrival {
+		if p.session().Timeline.Cursor().Choice == arrival {
 			t.Errorf("got the step %s, want that message delayed", arrival.Line())
 		}
 	}
@@ -534,7 +534,7 @@ func TestViewerGoesOnWithoutAnUndoneFault(t *testing.T) {
 		})
 
 		for _, p := range []*program{stepper, player, undo().press("G", "right")} {
-			if s := p.session(); p.step() < crash || s.IsScripted(s.Time.Cursor()) {
+			if s := p.session(); p.step() < crash || s.IsScripted(s.Timeline.Cursor()) {
 				t.Errorf("%s: got\n%s\nwant a new step in place of the crash", protocol, p.screenText())
 			}
 		}
@@ -554,7 +554,7 @@ func TestRecordingDoesNotEndWhereTheViewerHasUndoneAFault(t *testing.T) {
 	p := view(t, a.stepTo(25).text(), Options{}).press("G", "backspace").expect("Undone")
 	p.press("G").expectAtStep(crash - 1).expectNot("The recording ends here")
 
-	if s := p.press("g", "pgdown", "pgdown").session(); s.Moments.IsHidden(s.Time.Cursor()) {
+	if s := p.press("g", "pgdown", "pgdown").session(); s.Moments.IsHidden(s.Timeline.Cursor()) {
 		t.Errorf("page down: got\n%s\nwant no undone step", p.screenText())
 	}
 }
@@ -564,7 +564,7 @@ func TestEndKeySkipsNoViewerIntoAnUndoneEnding(t *testing.T) {
 	p.press("G", "backspace", "right", "backspace").expect("Undone: the delay")
 
 	// Without the delay, the cluster takes the steps of the first ending.
-	if s := p.press("right", "right", "right", "left", "left", "G").session(); s.Moments.IsHidden(s.Time.Cursor()) {
+	if s := p.press("right", "right", "right", "left", "left", "G").session(); s.Moments.IsHidden(s.Timeline.Cursor()) {
 		t.Errorf("got\n%s\nwant no undone step", p.screenText())
 	}
 }

@@ -60,7 +60,7 @@ func TestMessageTravelsBeforeItsEffectIsShown(t *testing.T) {
 					t.Fatalf("%v: from column %d the message goes to %d; it should go left\n%s", size, last, at, p.m.app.Canvas().String())
 				}
 				last = at
-				if p.session().Time.Cursor().Step != 2 || strings.Contains(p.m.app.Canvas().String(), "step 2 of 27") {
+				if p.session().Timeline.Cursor().Step != 2 || strings.Contains(p.m.app.Canvas().String(), "step 2 of 27") {
 					t.Fatal("during the animation, want the run at step 2 and the screen at step 1")
 				}
 			}

@@ -107,10 +107,10 @@ func TestOriginalBranchIsReachableAfterRewindingPastFork(t *testing.T) {
 func (p *program) expectOneCurrentBranch() {
 	p.t.Helper()
 	r := p.m.app.CurrentRun()
-	at, line, b := r.Time.Cursor(), r.Time.Line(), r.Time.CurrentBranch()
+	at, line, b := r.Timeline.Cursor(), r.Timeline.Line(), r.Timeline.CurrentBranch()
 	last := line[len(line)-1]
 	position := fmt.Sprintf("step %d of %d", at.Step, r.View.Outline().End)
-	if len(r.Time.Branches()) > 1 && narrate.Violations(at) == nil { // a violation takes its room
+	if len(r.Timeline.Branches()) > 1 && narrate.Violations(at) == nil { // a violation takes its room
 		p.expect("branch " + b.Name)
 	}
 	p.expect(position)
@@ -123,8 +123,8 @@ func (p *program) expectOneCurrentBranch() {
 		return
 	}
 
-	playsOn := r.Viewed && !r.History.IsLineChosen() // as in any replay
-	got := p.press("G").session().Time.Cursor()
+	playsOn := r.IsViewingRecording && !r.History.IsLineChosen() // as in any replay
+	got := p.press("G").session().Timeline.Cursor()
 	if playsOn {
 		if !slices.Contains(r.History.Tour(r.History.View).Endings, got) {
 			p.t.Fatalf("G went from %s to %s, want the end of the recording:\n%s", at.ID(), got.ID(), p.screenText())
@@ -145,7 +145,7 @@ func (p *program) walkTree(random *rand.Rand, presses int) {
 		p.press(strings.Fields(moves[random.IntN(len(moves))])...).press("esc")
 		p.expectOneCurrentBranch()
 	}
-	tree := p.session().Time
+	tree := p.session().Timeline
 	var ends []*timeline.Point
 	for range tree.Branches() {
 		ends = append(ends, p.press("]").session().History.LineEnd())
@@ -169,7 +169,7 @@ func TestRandomWalksAgreeOnCurrentBranch(t *testing.T) {
 			t.Fatal(err)
 		}
 		reopened := start(t, 120, 40, Options{Open: recording, NoRecord: true, At: session.AtEnd})
-		if got, want := reopened.session().Time.CurrentBranch().Tip().ID(), s.Time.CurrentBranch().Tip().ID(); got != want {
+		if got, want := reopened.session().Timeline.CurrentBranch().Tip().ID(), s.Timeline.CurrentBranch().Tip().ID(); got != want {
 			t.Errorf("seed %d: reopened on the run to %s, want %s", seed, got, want)
 		}
 		reopened.walkTree(random, 8)

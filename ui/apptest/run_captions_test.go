@@ -62,7 +62,7 @@ func openOwnScript(t *testing.T, text string) *program {
 func TestFindSearchesCaptionsAhead(t *testing.T) {
 	p := openOwnScript(t, deposedLeader)
 	p.press("/").submit("no such thing").expect("No step contains that.")
-	if got := len(p.session().Time.Line()) - 1; got != 0 {
+	if got := len(p.session().Timeline.Line()) - 1; got != 0 {
 		t.Errorf("a search without a match played %d steps, want 0", got)
 	}
 
@@ -80,11 +80,11 @@ func TestSurprisingReadsArePointedOut(t *testing.T) {
 	p := openOwnScript(t, readOfUnknownPut)
 	p.press("/").submit("never acknowledged").expect("c2 reads new, although", "not rolled back")
 	p.press("esc", "G").expect("The read goes back in time: c1 gets old after c2 got new.", "had not succeeded")
-	if got := narrate.Violations(p.session().Time.Cursor()); got != nil {
+	if got := narrate.Violations(p.session().Timeline.Cursor()); got != nil {
 		t.Errorf("violated properties = %v, want none", got)
 	}
 
-	if got := p.session().Inquiry.FindEffectOfRule("tombstones", p.session().Time.Cursor()).At; got != 0 {
+	if got := p.session().Inquiry.FindEffectOfRule("tombstones", p.session().Timeline.Cursor()).At; got != 0 {
 		t.Errorf("tombstones change step %d of a run without a delete, want none", got)
 	}
 }

@@ -38,10 +38,10 @@ func openCrowded(t *testing.T, name string, w, h int, o Options) *program {
 	o.Open, o.Name, o.NoRecord, o.At = s, name, true, session.AtEnd
 	p := start(t, w, h, o)
 	for n := range 14 {
-		flight := p.session().Time.Cursor().World.Flight()
+		flight := p.session().Timeline.Cursor().World.Flight()
 		for k := range flight {
 			c := flight[(n*7+k)%len(flight)].Choice(engine.DeliverMsg)
-			if p.session().Time.Cursor().World.Legal(c) == nil {
+			if p.session().Timeline.Cursor().World.Legal(c) == nil {
 				p.session().Take(c)
 				break
 			}
@@ -95,7 +95,7 @@ func (p *program) countCorners(of rune) (n int) {
 	for y := range p.height() {
 		for x := range p.width() {
 			text, _ := p.m.app.Canvas().Cell(x, y)
-			_, machine := p.m.app.Canvas().At(x, y).(pane.NodeTarget)
+			_, machine := p.m.app.Canvas().TargetAt(x, y).(pane.NodeTarget)
 			if text == string(of) && (machine || !strings.ContainsRune("┏┓┗┛", of)) {
 				n++
 			}

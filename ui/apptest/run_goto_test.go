@@ -12,7 +12,7 @@ func TestGotoReachesAnyStepOfTheBranch(t *testing.T) {
 		for _, c := range []struct{ line, want string }{
 			{"goto 7", "a7"}, {"goto 2", "a2"}, {"step 2", "a4"}, {"goto 13", "a13"}, {"back 3", "a10"}, {"goto 0", "a0"}, {"goto 99", "a15"},
 		} {
-			if got := p.runCommands(c.line).wait(time.Second).session().Time.Cursor().ID(); got != c.want {
+			if got := p.runCommands(c.line).wait(time.Second).session().Timeline.Cursor().ID(); got != c.want {
 				t.Fatalf("%s leads to %s, want %s", c.line, got, c.want)
 			}
 		}

@@ -41,7 +41,7 @@ func (p *program) countNodeMoves(steps int) map[engine.NodeID]int {
 	moved, was := map[engine.NodeID]int{}, map[engine.NodeID]int{}
 	for range steps {
 		p.stepTo(p.step() + 1)
-		for _, n := range p.session().Time.Cursor().World.System().Nodes() {
+		for _, n := range p.session().Timeline.Cursor().World.System().Nodes() {
 			_, y := p.locateNode(n.ID)
 			if before, seen := was[n.ID]; seen && y != before {
 				moved[n.ID]++
@@ -147,8 +147,8 @@ func TestSmallPicturesDropBoxesBeforeFacts(t *testing.T) {
 func TestAllHostsFitAt80By24(t *testing.T) {
 	for name, steps := range map[string]int{"sloppy-quorum": 9, "unseen-tail": 5, "last-in-sync": 8, "fast-collision": 8, "leader-change": 10} {
 		p := openPresetWith(t, 80, 24, name, Options{}).stepTo(steps).expectNot("(z)")
-		for _, h := range p.session().Time.Cursor().World.System().Hosts() {
-			p.expect(p.session().Time.Cursor().World.Protocol().Named(string(h)))
+		for _, h := range p.session().Timeline.Cursor().World.System().Hosts() {
+			p.expect(p.session().Timeline.Cursor().World.Protocol().Named(string(h)))
 		}
 	}
 }
@@ -159,7 +159,7 @@ func TestCountOfOmittedFactsIsNotTruncated(t *testing.T) {
 		for p.session().NextUnrevealedMove() != nil {
 			for line := range strings.Lines(p.press("right").screenText()) {
 				if before, after, _ := strings.Cut(line, "★"); strings.TrimSpace(before) == "" && strings.Contains(after, "  … ") && !strings.Contains(after, " more") {
-					t.Errorf("at step %d of %d cells a count is truncated: %s", p.session().Time.Cursor().Step, w, line)
+					t.Errorf("at step %d of %d cells a count is truncated: %s", p.session().Timeline.Cursor().Step, w, line)
 				}
 			}
 		}

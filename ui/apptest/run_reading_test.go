@@ -180,7 +180,7 @@ func TestQuestionOnPrimariesComesBeforeTheRefusal(t *testing.T) {
 func TestWhatIfEndsOnceAndOffersTheComparison(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "basic-paxos", Options{At: "6", NoRecord: true}).press("x", "1")
 	p.pressUntil("right", "The what-if ends here.").expect("B compare")
-	end := p.m.app.CurrentRun().Time.Cursor().Step
+	end := p.m.app.CurrentRun().Timeline.Cursor().Step
 	p.repeat(8, "right").expect("The what-if ends here. B compares", fmt.Sprint("step ", end))
 }
 
@@ -199,10 +199,10 @@ func TestForwardKeyDoesWhatTheScreenAnnounces(t *testing.T) {
 	for _, preset := range samplePresets(t, 120) {
 		p := openPreset(t, 80, 24, preset.Name)
 		for n := 0; n < 40 && p.session().NextUnrevealedMove() != nil; n++ {
-			before, at, isAsking := p.screenText(), p.session().Time.Cursor(), p.session().Lesson.HasOpenQuestion()
+			before, at, isAsking := p.screenText(), p.session().Timeline.Cursor(), p.session().Lesson.HasOpenQuestion()
 			isAnnounced := strings.Contains(before, "→ read on (") || strings.Contains(before, "→ a question about this step")
 			after := p.press("right").screenText()
-			if hasMoved := p.session().Time.Cursor() != at; after == before || !(hasMoved || isAnnounced || isAsking) {
+			if hasMoved := p.session().Timeline.Cursor() != at; after == before || !(hasMoved || isAnnounced || isAsking) {
 				t.Errorf("%s: got a press without a step or a reason, from\n%s\nto\n%s", preset.Name, before, after)
 			}
 		}

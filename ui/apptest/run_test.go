@@ -99,7 +99,7 @@ func TestGuidedScriptOffersOneChoice(t *testing.T) {
 func TestCrashTargetsSelectedNodeOrSaysWhyNot(t *testing.T) {
 	p := openPreset(t, 120, 40, "chosen-but-unknown").press("right").selectNode("A2 · acceptor")
 	p.press("right", "right", "x").expect("A2 down")
-	if at := p.session().Time.Cursor(); at.Choice.Line() != "crash A2" {
+	if at := p.session().Timeline.Cursor(); at.Choice.Line() != "crash A2" {
 		t.Errorf("x took %s, want crash A2", at.Choice.Line())
 	}
 	p.press("down", "x", "down", "x").expect("what-if")
@@ -279,10 +279,10 @@ func TestBreakpointsStopPlaying(t *testing.T) {
 func TestSeekToStepsOfSelectedNode(t *testing.T) {
 	p := openSample(t, 120, 40).selectNode("A3 · acceptor")
 	p.press("}").expect("A question is open").press("2", "}").expect("A3 takes part (", "A3 · acceptor")
-	at := p.session().Time.Cursor()
+	at := p.session().Timeline.Cursor()
 	p.press("right", "right").pressUntil("down", "A3 · acceptor").press("{")
-	if p.session().Time.Cursor() != at {
-		t.Errorf("went back to %s, want %s", p.session().Time.Cursor().ID(), at.ID())
+	if p.session().Timeline.Cursor() != at {
+		t.Errorf("went back to %s, want %s", p.session().Timeline.Cursor().ID(), at.ID())
 	}
 	p.press("{").expect("Before this step A3 did nothing.")
 }

@@ -77,10 +77,10 @@ func TestChangePromptCompletesRules(t *testing.T) {
 func TestHomeReturnsFromVariant(t *testing.T) {
 	for _, then := range [][]string{nil, {"s", "x", "enter"}, {"left", "left", "down", "enter"}} {
 		p := openPresetWith(t, 120, 40, "basic-paxos", Options{}).repeat(5, "right")
-		before := p.session().Time.Cursor().World.Fingerprint()
+		before := p.session().Timeline.Cursor().World.Fingerprint()
 		p.press("e").submit("acceptors=5").expect("A5", "home script").press(then...).press("e").submit("acceptors=4")
 		p.press("home").expect("step 5 of 2").expectNot("A4", "A5")
-		if p.session().Time.Cursor().World.Fingerprint() != before {
+		if p.session().Timeline.Cursor().World.Fingerprint() != before {
 			t.Errorf("after %v, home does not return to the original state:\n%s", then, p.screenText())
 		}
 	}
@@ -97,7 +97,7 @@ func TestEveryRuleToggleGivesReplayableRun(t *testing.T) {
 			return start(t, 64, 20, Options{Open: preset.Script, Name: preset.Name, NoRecord: true, Layout: "presenter"}).repeat(60,
 				"right")
 		}
-		switches := slices.DeleteFunc(slices.Clone(opened().session().Time.Cursor().World.System().Protocol().Rules),
+		switches := slices.DeleteFunc(slices.Clone(opened().session().Timeline.Cursor().World.System().Protocol().Rules),
 			func(r engine.Rule) bool { return !r.Switch })
 		for _, rule := range switches {
 			p := opened().press("y").selectSwitch(rule.ID).press("enter")
@@ -109,10 +109,10 @@ func TestEveryRuleToggleGivesReplayableRun(t *testing.T) {
 
 func TestLabelsChangeOnlyTheDisplay(t *testing.T) {
 	p := openSample(t, 120, 40).press("right", "right")
-	before := p.session().Time.Cursor().World.Fingerprint()
+	before := p.session().Timeline.Cursor().World.Fingerprint()
 	p.expect("Prepare 1.P1", "Promise 1.P1").expectNot("NextBallot")
 	p.press("t").expect("NextBallot 1.P1", "LastVote 1.P1", "Names as in The Part-Time Parliament").expectNot("1b 1.P1")
-	if got := p.session().Time.Cursor().World.Fingerprint(); got != before {
+	if got := p.session().Timeline.Cursor().World.Fingerprint(); got != before {
 		t.Errorf("fingerprint with other labels = %x, want %x", got, before)
 	}
 	if log := p.session().Journal.Text(); !strings.Contains(log, "deliver P1>A1 prepare") || strings.Contains(log, "labels") {
@@ -237,9 +237,9 @@ func TestCustomNodeNamesReplaceIDsInAllOutput(t *testing.T) {
 		w := r.End.World
 		for _, p := range w.System().Panels() {
 			c := canvas.New(150, 90, canvas.Dark(), false)
-			pane.Document(c, p.Draw(w, w.System().Nodes()[0].ID), &pane.View{World: w})
+			pane.DrawDocument(c, p.Draw(w, w.System().Nodes()[0].ID), &pane.View{World: w})
 			var shot export.Frame
-			c.Shoot(&shot.Shot)
+			c.Capture(&shot.Shot)
 			expectNoID(p.Title, frameText(&shot))
 		}
 	}

@@ -56,7 +56,7 @@ func TestFogWorksForEveryProtocol(t *testing.T) {
 		}
 		seen[set.Script.Head.Protocol] = true
 		p := start(t, 120, 40, Options{Open: set.Script, Name: set.Name, NoRecord: true, At: session.AtEnd}).press("f")
-		for range p.session().Time.Cursor().World.System().Nodes() {
+		for range p.session().Timeline.Cursor().World.System().Nodes() {
 			p.press("down").expect("Only what ").expectNot("★")
 		}
 	}

@@ -147,7 +147,7 @@ func TestEditorOnlyMovesWithinTheRun(t *testing.T) {
 				t.Errorf("after %s the replay stopped at step %d, want %d", speed, got, end)
 			}
 		}
-		if got := countPoints(p.session().Time.Start()) - 1; got != end || p.session().Sim.Settings != settings {
+		if got := countPoints(p.session().Timeline.Start()) - 1; got != end || p.session().Sim.Settings != settings {
 			t.Errorf("got %d steps and %+v, want %d and %+v", got, p.session().Sim.Settings, end, settings)
 		}
 	})

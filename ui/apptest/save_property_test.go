@@ -97,9 +97,9 @@ func (r *reviser) act() {
 	switch r.random.IntN(15) {
 	case 0, 1:
 		r.leftScript = r.leftScript || s.NextUnrevealedMove() != nil
-		known, next := slices.Clone(s.Time.Cursor().Children()), s.Time.Next()
+		known, next := slices.Clone(s.Timeline.Cursor().Children()), s.Timeline.Next()
 		r.keyThenText(":", r.pick("crash A1", "crash A2", "restart A1", "call P2 propose fig"))
-		if at := s.Time.Cursor(); at != next && slices.Contains(known, at) {
+		if at := s.Timeline.Cursor(); at != next && slices.Contains(known, at) {
 			r.repeatedSteps = append(r.repeatedSteps, at.Choice.Line())
 		}
 	case 2:
@@ -107,7 +107,7 @@ func (r *reviser) act() {
 		if s.NextUnrevealedMove() != nil { // the rest of the script would take the name back
 			name = word
 		}
-		r.replaced = append(r.replaced, "mark "+s.Time.Cursor().Name, "mark "+name)
+		r.replaced = append(r.replaced, "mark "+s.Timeline.Cursor().Name, "mark "+name)
 		r.keyThenText("m", name)
 	case 3:
 		old := s.Journal.Annotation(script.Narrate)
@@ -165,7 +165,7 @@ func (r *reviser) removeBranch() {
 func (r *reviser) experiment() {
 	s := r.session()
 	before := describeReplay(r.t, s)
-	from := s.Time.Cursor()
+	from := s.Timeline.Cursor()
 	forks, hadTrim := len(from.Children()), s.History.Doc().Trim().Through != nil
 	if !strings.Contains(before, describePoint(from)) { // a step would keep a hidden branch again
 		return
@@ -173,7 +173,7 @@ func (r *reviser) experiment() {
 
 	r.leftScript = true
 	r.keyThenText(":", "crash L1")
-	at := s.Time.Cursor()
+	at := s.Timeline.Cursor()
 	if len(from.Children()) == forks || s.LastIntervention().Point != at || !s.History.Doc().FirstVisit(at).IsOwn { // it is not a new fault
 		return
 	}
@@ -218,7 +218,7 @@ func describeReplay(t *testing.T, s *session.Session) string {
 		t.Fatalf("%v in\n%s", c.Run.Err, snapshot.Print())
 	}
 
-	steps := []string{fmt.Sprint("from ", c.Stretch.First), describePoint(s.Time.Start())}
+	steps := []string{fmt.Sprint("from ", c.Stretch.First), describePoint(s.Timeline.Start())}
 	for _, ev := range c.Run.Events {
 		steps = append(steps, describePoint(ev.Point))
 	}
@@ -289,7 +289,7 @@ func describeRun(s *session.Session) (texts, names map[string]string) {
 			visit(child, fmt.Sprint(path, "; ", child.Choice.Line(), child.Timing))
 		}
 	}
-	visit(s.Time.Start(), "start")
+	visit(s.Timeline.Start(), "start")
 	return texts, names
 }
 
@@ -420,7 +420,7 @@ func TestUndoingARepeatedEndingKeepsTheSavedOne(t *testing.T) {
 		s := openSavedFile(t, "mine.synod").session()
 		s.PlayTo(session.AtEnd)
 		var statuses []string
-		for _, b := range s.Time.Branches() {
+		for _, b := range s.Timeline.Branches() {
 			statuses = append(statuses, s.Journal.BranchStatus(b))
 		}
 		after, _ := os.ReadFile("mine.synod")

@@ -53,15 +53,15 @@ func TestNoStepIsLostWhenDiskFillsAndRecovers(t *testing.T) {
 			case full:
 				space = rng.IntN(60)
 			case free:
-				if p.session().Journal.Wrong != nil {
+				if p.session().Journal.WriteErr != nil {
 					p.expect("✗ not recorded")
 				}
 				space = 1 << 20
 			}
 			p.press(keys[rng.IntN(len(keys))])
 		}
-		if p.session().Journal.Wrong != nil {
-			t.Errorf("seed %d: the disk has space again, but the recording reports %v", seed, p.session().Journal.Wrong)
+		if p.session().Journal.WriteErr != nil {
+			t.Errorf("seed %d: the disk has space again, but the recording reports %v", seed, p.session().Journal.WriteErr)
 		}
 		path, log := p.session().Journal.Path(), p.session().Journal
 		if lost := p.quit(); len(lost) > 0 {
@@ -85,7 +85,7 @@ func TestUnsavedRunIsRescuedToTempFolder(t *testing.T) {
 	p.press("r").expect("this run is not being recorded: no space left on device; synod keeps trying").press("esc")
 	log := p.session().Journal.Text()
 	lost := p.quit()
-	if len(lost) != 1 || !lost[0].Whole || !errors.Is(lost[0].Why, syscall.ENOSPC) {
+	if len(lost) != 1 || !lost[0].IsComplete || !errors.Is(lost[0].Why, syscall.ENOSPC) {
 		t.Fatalf("unsaved runs = %v, want one that was rescued whole after ENOSPC", lost)
 	}
 	if got, err := os.ReadFile(lost[0].Path); err != nil || !strings.HasPrefix(string(got), log) {
@@ -163,7 +163,7 @@ func TestSavedCopyReplays(t *testing.T) {
 		t.Fatal(err)
 	}
 	replayed := start(t, 120, 40, Options{Open: s, Name: "mine", NoRecord: true, At: session.AtEnd})
-	if got, want := replayed.session().Time.Cursor().ID(), p.session().Time.Cursor().ID(); got != want {
+	if got, want := replayed.session().Timeline.Cursor().ID(), p.session().Timeline.Cursor().ID(); got != want {
 		t.Errorf("the recording ends at %s, the run at %s:\n%s", got, want, src)
 	}
 	openSample(t, 120, 40).press("r", "ctrl+u").submit(name).expect("already exists")

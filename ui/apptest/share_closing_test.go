@@ -141,7 +141,7 @@ until leader() == "S2"
 
 		for _, isGIF := range []bool{false, true} {
 			o := Options{Open: p.session().Script, Replay: true, Motion: true, Image: isGIF}
-			film, err := tui.Film(o, 80, 24, export.Stretch{Last: p.session().Time.Cursor().Step})
+			film, err := tui.Film(o, 80, 24, export.Stretch{Last: p.session().Timeline.Cursor().Step})
 			if err != nil {
 				p.t.Fatal(err)
 			}

@@ -67,7 +67,7 @@ func TestCopiedLinkClaimsOnlyWhatIsKnown(t *testing.T) {
 func TestCopiedDiagramHasEveryStep(t *testing.T) {
 	p := openSample(t, 80, 24).press("right", "right", "right", "right", "2", nextPage, "right", "right", "right")
 	got := p.copyToClipboard("diagram")
-	for n := 1; n <= p.session().Time.Cursor().Step; n++ {
+	for n := 1; n <= p.session().Timeline.Cursor().Step; n++ {
 		if !strings.Contains(got, fmt.Sprintf("\n %d ", n)) && !strings.Contains(got, fmt.Sprintf("  %d ", n)) {
 			t.Errorf("step %d is not in\n%s", n, got)
 		}
@@ -95,13 +95,13 @@ func TestLinkOpensTheSameStep(t *testing.T) {
 		t.Errorf("link = %s, want chosen-but-unknown@3", to)
 	}
 	p.press("right", "down", "enter", "down", "enter", "left")
-	here := p.session().Time.Cursor()
+	here := p.session().Timeline.Cursor()
 	to := link()
 	other := start(t, 120, 40, Options{NoRecord: true})
 	if err := other.m.Visit(to); err != nil {
 		t.Fatal(err)
 	}
-	there := other.session().Time.Cursor()
+	there := other.session().Timeline.Cursor()
 	if there.World.Fingerprint() != here.World.Fingerprint() || there.ID() != here.ID() {
 		t.Errorf("%s leads to %s, want %s\n%s", to, there.ID(), here.ID(), other.screenText())
 	}

@@ -43,7 +43,7 @@ func improvisedRun(t testing.TB) *script.Script {
 
 // recordSeed returns the first half minute of a cluster, or less if it has nothing left to do.
 func recordSeed(t *testing.T, protocol string, seed uint64) *script.Script {
-	s, err := session.Play(protocol, "", seed, presets.Protocols())
+	s, err := session.OpenFreePlay(protocol, "", seed, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -174,7 +174,7 @@ func (p *program) quietLook() string {
 
 // trace returns the steps up to the cursor, with their times and states.
 func (p *program) trace() (steps []string) {
-	for at := p.session().Time.Cursor(); at != nil; at = at.Parent {
+	for at := p.session().Timeline.Cursor(); at != nil; at = at.Parent {
 		steps = slices.Insert(steps, 0, fmt.Sprintln(at.Choice.Line(), at.Timing, at.State().Fingerprint()))
 	}
 	return steps
@@ -195,12 +195,12 @@ func (p *program) walkForward(victim string) (w forwardWalk) {
 
 	end := len(p.trace()) + steps
 	for n := 0; n < 3*steps && len(w.trace) < end && w.idle < maxIdle; n++ {
-		before, key := p.session().Time.Cursor(), "right"
+		before, key := p.session().Timeline.Cursor(), "right"
 		if p.session().Lesson.HasOpenQuestion() {
 			key = p.answerKey()
 		}
 		p.press(key)
-		if key == "right" && p.session().Time.Cursor() == before && !p.session().Lesson.HasOpenQuestion() {
+		if key == "right" && p.session().Timeline.Cursor() == before && !p.session().Lesson.HasOpenQuestion() {
 			w.idle++
 		}
 		p.expectCardNames()

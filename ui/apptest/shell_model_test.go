@@ -52,7 +52,7 @@ func TestResumeRestoresRunAndBranches(t *testing.T) {
 // Whatever the user does, the address opens for anyone, and a reload restores the run even if it is in no file.
 func TestAddressOpensForAnyoneAndTraceRestoresTheRun(t *testing.T) {
 	describe := func(s *session.Session) string {
-		w := s.Time.Cursor().World
+		w := s.Timeline.Cursor().World
 		return fmt.Sprint(w.Fingerprint(), w.System().Config().Off, s.LastStep(), s.Journal.Annotation(script.Narrate))
 	}
 	file := parseScriptWithNotes(t)

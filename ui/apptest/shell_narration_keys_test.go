@@ -70,7 +70,7 @@ func TestKeysNamedInLessonsWork(t *testing.T) {
 			t.Run(lesson.ID, func(t *testing.T) {
 				p := openLesson(t, 80, 24, lesson.ID, Options{NoRecord: true})
 				p.advanceToText(mention.phrase, func() {
-					if p.reader().Card().Kind == session.Closing {
+					if p.reader().Card().Kind == session.RecapCard {
 						t.Fatalf("no card says %q", mention.phrase)
 					}
 					p.completeCard()

@@ -63,7 +63,7 @@ func TestCompletedChoicesAreLegal(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := s.Time.Cursor().World.Legal(e.Choice); err != nil {
+		if err := s.Timeline.Cursor().World.Legal(e.Choice); err != nil {
 			t.Errorf("%s: %v", line, err)
 		}
 		n++
@@ -76,7 +76,7 @@ func TestCompletedChoicesAreLegal(t *testing.T) {
 // A function that takes a host must be completed with hosts, not with the nodes on them.
 func TestCompletedArgumentsCompile(t *testing.T) {
 	s := openPreset(t, 120, 40, "pmmc").press(nextPage, "right").session()
-	sys := s.Time.Cursor().World.System()
+	sys := s.Timeline.Cursor().World.System()
 	if len(sys.Hosts()) == len(sys.Nodes()) {
 		t.Fatal("each node has its own host, so the test shows nothing")
 	}
@@ -88,7 +88,7 @@ func TestCompletedArgumentsCompile(t *testing.T) {
 			case `inflight("`, `cut("`:
 				x = strings.Replace(x, `)`, `, "`+strings.Split(x, `"`)[1]+`")`, 1)
 			case `field("`:
-				x = strings.Replace(x, `)`, `, "`+s.Time.Cursor().World.Node(engine.NodeID(strings.Split(x, `"`)[1])).Fields()[0].ID+`")`, 1)
+				x = strings.Replace(x, `)`, `, "`+s.Timeline.Cursor().World.Node(engine.NodeID(strings.Split(x, `"`)[1])).Fields()[0].ID+`")`, 1)
 			}
 			if _, err := script.Compile(x, sys); err != nil {
 				t.Errorf("%s: %v", line, err)

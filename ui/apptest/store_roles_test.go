@@ -61,7 +61,7 @@ func TestBuiltInStoreKeepsOneLayout(t *testing.T) {
 	for _, name := range append(names, "five-split-store") {
 		for _, size := range [][2]int{{80, 24}, {100, 30}} {
 			p := openPreset(t, size[0], size[1], name)
-			if nodes := len(p.session().Time.Start().State().System().Hosts()); nodes < 5 {
+			if nodes := len(p.session().Timeline.Start().State().System().Hosts()); nodes < 5 {
 				continue
 			}
 			if got := p.listStoreLayouts(); len(got) > 1 {

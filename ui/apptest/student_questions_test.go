@@ -83,8 +83,8 @@ func TestFifthCoreLessonLeadsToTheSixthAfterAWrongAnswer(t *testing.T) {
 	testenv.NeedLong(t, "it plays a long lesson card by card")
 
 	p, hasMissed := openLesson(t, 80, 24, "L5", Options{}).expect("Core 5 of 8 · L5 · Promised"), false
-	for p.reader().Card().Kind != session.Closing {
-		if c := p.reader().Card(); c.Kind == session.Asking && !hasMissed {
+	for p.reader().Card().Kind != session.RecapCard {
+		if c := p.reader().Card(); c.Kind == session.QuestionCard && !hasMissed {
 			p.answerCard(false)
 			hasMissed = true
 		}
@@ -92,7 +92,7 @@ func TestFifthCoreLessonLeadsToTheSixthAfterAWrongAnswer(t *testing.T) {
 	}
 
 	p.expect("You missed 1 question").press("enter").expect("review")
-	for p.reader().Card().Kind != session.Closing {
+	for p.reader().Card().Kind != session.RecapCard {
 		p.completeCard()
 	}
 	p.expect("Core 5 of 8", "Next: Core 6 of 8 · L12 · N, R and W", "enter next lesson")
@@ -102,7 +102,7 @@ func TestFifthCoreLessonLeadsToTheSixthAfterAWrongAnswer(t *testing.T) {
 func TestHintStaysInTheKeyBarOfAnExercise(t *testing.T) {
 	testenv.NeedLong(t, "it goes through a lesson")
 	p := openLesson(t, 80, 24, "L5", Options{NoRecord: true})
-	for p.reader().Card().Kind != session.YourTurn {
+	for p.reader().Card().Kind != session.ExerciseCard {
 		p.completeCard()
 	}
 	p.press("1", "1").expect("Here:", "H hint")

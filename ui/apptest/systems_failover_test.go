@@ -16,14 +16,14 @@ func TestTypedRequestsFindTheNewLeaderOfAGroup(t *testing.T) {
 
 		for _, request := range []string{"call c1 append kiwi", "call c1 read"} {
 			p.runCommands(request, "step 80")
-			if ops := p.session().Time.Cursor().World.History().Ops(); ops[len(ops)-1].Outcome != engine.OK {
+			if ops := p.session().Timeline.Cursor().World.History().Ops(); ops[len(ops)-1].Outcome != engine.OK {
 				t.Errorf("%s: %q has not succeeded after the failover:\n%s", system, request, p.screenText())
 			}
 		}
 
 		// A request that goes to the old leader, as it does in a pipe, is told the way out.
 		p.runCommands("call c2 read via "+leader, "fire c2 timeout")
-		if why := narrate.Tell(p.session().Time.Cursor()).Why; !strings.Contains(why, "finds out with the request locate") {
+		if why := narrate.Tell(p.session().Timeline.Cursor()).Why; !strings.Contains(why, "finds out with the request locate") {
 			t.Errorf("%s: got the reason %q, want it to name locate", system, why)
 		}
 	}
@@ -32,7 +32,7 @@ func TestTypedRequestsFindTheNewLeaderOfAGroup(t *testing.T) {
 func TestResponseAfterARetryCreditsNoServer(t *testing.T) {
 	const leads = "fire S2 lead\nuntil flight() == 0\ncall c1 put x tea via S2\nuntil flight() == 0\n"
 	const retries = "call c1 put x fig via S1\nfire c1 retry\nuntil flight() == 0\n"
-	end := wordRuns[5].open(t, defaultWords, leads+retries).press("G").session().Time.Cursor()
+	end := wordRuns[5].open(t, defaultWords, leads+retries).press("G").session().Timeline.Cursor()
 
 	var responses []string
 	for p := end; p.Parent != nil; p = p.Parent {

@@ -44,7 +44,7 @@ func (c searchCost) describeTotal() string {
 	seconds := max(c.took, time.Millisecond).Seconds()
 	rate := int(float64(c.States) / seconds)
 	return fmt.Sprintf("; %d searches in all: %s states, %.2f s, %s states/s", c.Searches,
-		narrate.Count(c.States), seconds, narrate.Count(rate))
+		narrate.FormatCount(c.States), seconds, narrate.FormatCount(rate))
 }
 
 // checkedWithTotals is the whole output of synod check --json.

@@ -184,8 +184,8 @@ func (c *Checked) addSmallerSearches(searches []*modelcheck.Other, sf *searchFla
 
 // describeSensitivity formats a sensitivity analysis, which has repeated the search with one assumption relaxed at
 // a time, such as one more crash. It returns a summary, and a command for each relaxation that changes the verdict.
-func (p *searchPlan) describeSensitivity(analysis modelcheck.Hanging, sf *searchFlags) (lines []string) {
-	if summary := analysis.Say(p.query); summary != "" {
+func (p *searchPlan) describeSensitivity(analysis modelcheck.Sensitivity, sf *searchFlags) (lines []string) {
+	if summary := analysis.Describe(p.query); summary != "" {
 		lines = append(lines, summary)
 	}
 
@@ -294,7 +294,7 @@ func formatRun(r *explore.Report, steps [][]string) (lines []string) {
 }
 
 // addSensitivity records which changes flip the answer, keep it, or stay undecided.
-func (c *Checked) addSensitivity(h modelcheck.Hanging, sf *searchFlags) {
+func (c *Checked) addSensitivity(h modelcheck.Sensitivity, sf *searchFlags) {
 	for _, o := range h.On {
 		c.HangsOn = append(c.HangsOn, Loose{With: o.What, Command: sf.rerunCommand(o.Flags), Length: o.Steps(), Trace: choiceLines(o.Run)})
 	}

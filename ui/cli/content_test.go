@@ -36,7 +36,7 @@ const (
 // simulated time of its trimmed part.
 func annotatedRecording(t *testing.T) (text string, length time.Duration) {
 	t.Helper()
-	s, err := session.Play("paxos", "", 1, presets.Protocols())
+	s, err := session.OpenFreePlay("paxos", "", 1, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -47,7 +47,7 @@ func annotatedRecording(t *testing.T) (text string, length time.Duration) {
 		s.Execute(line)
 	}
 	s.Journal.SetTrim(2, 7)
-	for _, p := range s.Time.Line()[3:8] {
+	for _, p := range s.Timeline.Line()[3:8] {
 		length += time.Duration(p.Timing.Delay) * time.Millisecond
 	}
 	snapshot, err := s.Journal.Snapshot()

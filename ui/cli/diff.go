@@ -46,7 +46,7 @@ func (a *app) printDiff(names []string, runs [2]*transcript.Run) error {
 	heads := udiff.Unified(names[0], names[1], headerText(runs[0].Script), headerText(runs[1].Script))
 	steps := udiff.Unified(names[0]+", steps", names[1]+", steps", stepsText(lines[0]), stepsText(lines[1]))
 	d := timeline.Differ(runs[0].End, runs[1].End)
-	end := pane.Differing(&d, runs[0].End.World, runs[1].End.World, [2]string{names[0], names[1]})
+	end := pane.DescribeDifferences(&d, runs[0].End.World, runs[1].End.World, [2]string{names[0], names[1]})
 	if heads+steps == "" && len(end) == 0 {
 		fmt.Fprintln(a.out, "The two runs are the same.")
 		return nil

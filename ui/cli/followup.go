@@ -43,9 +43,9 @@ func (p *searchPlan) followUp(ctx context.Context, r *explore.Report, sf *search
 }
 
 // findSensitivity returns the assumptions on which the answer of a completed search depends.
-func (p *searchPlan) findSensitivity(ctx context.Context, r *explore.Report, sf *searchFlags) modelcheck.Hanging {
+func (p *searchPlan) findSensitivity(ctx context.Context, r *explore.Report, sf *searchFlags) modelcheck.Sensitivity {
 	if !r.Exhausted {
-		return modelcheck.Hanging{}
+		return modelcheck.Sensitivity{}
 	}
 	return p.followUp(ctx, r, sf).Looser
 }

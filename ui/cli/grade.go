@@ -107,11 +107,11 @@ func describeGrade(g script.Grade) string {
 	}
 	switch {
 	case g.Solved:
-		return fmt.Sprintf("solved in %s%s", narrate.Steps(g.Steps), par)
+		return fmt.Sprintf("solved in %s%s", narrate.FormatSteps(g.Steps), par)
 	case g.Beyond != "":
 		return "not solved: " + describeForbiddenStep(g)
 	}
-	return fmt.Sprintf("not solved in %s%s", narrate.Steps(g.Steps), par)
+	return fmt.Sprintf("not solved in %s%s", narrate.FormatSteps(g.Steps), par)
 }
 
 // describeForbiddenStep names the step that the exercise does not allow, or returns "".

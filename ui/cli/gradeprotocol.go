@@ -89,7 +89,7 @@ func formatCounterexample(worst *scenarioResult, trace *outputFile) (lines []str
 	if worst == nil {
 		return nil
 	}
-	lines = []string{"", worst.Scenario + ", in " + narrate.Steps(len(worst.Trace)) + ": " + worst.Problem}
+	lines = []string{"", worst.Scenario + ", in " + narrate.FormatSteps(len(worst.Trace)) + ": " + worst.Problem}
 	for n, line := range worst.Trace {
 		lines = append(lines, fmt.Sprintf("%4d  %s", n+1, line))
 	}

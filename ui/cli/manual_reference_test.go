@@ -110,7 +110,7 @@ func formatTypedCommands(t *testing.T) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, word := range slices.Concat(command.Words(command.Plain), command.Words(command.Screen)) {
+	for _, word := range slices.Concat(command.ListCommands(command.Plain), command.ListCommands(command.Screen)) {
 		if !regexp.MustCompile(`(?m)(^|[.,] |and )` + regexp.QuoteMeta(word) + `[ :,]`).Match(help) {
 			t.Errorf("plain mode's help does not describe the command %q", word)
 		}

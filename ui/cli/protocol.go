@@ -276,7 +276,7 @@ func (rw *referenceWriter) writeLabels(p *engine.Protocol, name string) {
 // writeDifferences lists how a real system differs from the simulated protocol.
 func (rw *referenceWriter) writeDifferences(set *vocabulary.LabelSet) {
 	if set.Version != "" {
-		rw.writeParagraph("  ", narrate.Say("version-of", set.Version), nameColumn+1+textColumn)
+		rw.writeParagraph("  ", narrate.Phrase("version-of", set.Version), nameColumn+1+textColumn)
 	}
 	for i, d := range set.Differs {
 		lead := fmt.Sprintf("  %d. ", i+1)

@@ -97,7 +97,7 @@ func recordSample(cluster *script.Script, seed uint64) (*script.Script, error) {
 		if err != nil {
 			return nil, err
 		}
-		if requests == maxSampleRequests || len(s.Time.Cursor().World.History().AllPending()) == 0 {
+		if requests == maxSampleRequests || len(s.Timeline.Cursor().World.History().AllPending()) == 0 {
 			return s.Journal.Snapshot()
 		}
 	}
@@ -120,10 +120,10 @@ func serveRequests(cluster *script.Script, seed uint64, n int) (*session.Session
 			_, isRunning = s.ElapseUntil(limit, isDone)
 		}
 	}
-	runUntil(samplePatience, func() bool { return s.Time.Cursor().World.History().Len() >= n })
+	runUntil(samplePatience, func() bool { return s.Timeline.Cursor().World.History().Len() >= n })
 	s.Sim.Clients = false
-	runUntil(samplePatience, func() bool { return len(s.Time.Cursor().World.History().AllPending()) == 0 })
-	runUntil(sampleTail, func() bool { return len(s.Time.Cursor().World.Flight()) == 0 })
+	runUntil(samplePatience, func() bool { return len(s.Timeline.Cursor().World.History().AllPending()) == 0 })
+	runUntil(sampleTail, func() bool { return len(s.Timeline.Cursor().World.Flight()) == 0 })
 	return s, nil
 }
 
@@ -132,7 +132,7 @@ func serveRequests(cluster *script.Script, seed uint64, n int) (*session.Session
 func narrateSample(r *transcript.Run, seed uint64) []string {
 	const indent, width = "      ", 74
 	sys := r.Start.System()
-	lines := []string{r.Script.Head.Title, fmt.Sprintf("%s; seed %d", narrate.Cast(sys), seed), ""}
+	lines := []string{r.Script.Head.Title, fmt.Sprintf("%s; seed %d", narrate.DescribeRoles(sys), seed), ""}
 
 	steps := r.Line()
 	momentAt := map[int]*moments.Moment{}
@@ -167,5 +167,5 @@ func narrateSample(r *transcript.Run, seed uint64) []string {
 			lines = append(lines, narrate.Property(property, r.End.Score[i]))
 		}
 	}
-	return append(lines, narrate.Steps(r.Steps)+". --why explains each of them.")
+	return append(lines, narrate.FormatSteps(r.Steps)+". --why explains each of them.")
 }

@@ -68,7 +68,7 @@ func (a *app) solveCommand() *cobra.Command {
 // titleOfFile returns "Lost promise" for "notes/lost-promise.txt", and "" for "-".
 func titleOfFile(path string) string {
 	name := strings.TrimSuffix(filepath.Base(path), filepath.Ext(path))
-	return narrate.Capital(strings.Join(strings.FieldsFunc(name, func(r rune) bool { return strings.ContainsRune("-_.", r) }), " "))
+	return narrate.Capitalize(strings.Join(strings.FieldsFunc(name, func(r rune) bool { return strings.ContainsRune("-_.", r) }), " "))
 }
 
 func problemKindNames() (names []string) {

@@ -42,7 +42,7 @@ func (a *app) trimCommand() *cobra.Command {
 			end = 0
 		}
 		trimmed := r.Doc.SetTrim(rundoc.NewTrim(max(0, x.From-1), end, r.End))
-		if err := a.writeScript(&to, trimmed.Tour(rundoc.View{}).Script(rundoc.Form{Private: true, End: r.End})); err != nil {
+		if err := a.writeScript(&to, trimmed.Tour(rundoc.View{}).Script(rundoc.ScriptOptions{Private: true, End: r.End})); err != nil {
 			return err
 		}
 

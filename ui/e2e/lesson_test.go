@@ -143,11 +143,11 @@ func (lp *lessonPage) solveExercise(p presets.Preset) {
 		lp.t.Fatal(err)
 	}
 	here.GoTo(session.AtEnd)
-	for i := 0; here.Card().Kind == session.YourTurn; i++ {
+	for i := 0; here.Card().Kind == session.ExerciseCard; i++ {
 		lp.checkChoiceIsInReach()
-		w := here.Run.Time.Cursor().World
+		w := here.Run.Timeline.Cursor().World
 		c, _ := w.Resolve(p.Script.Head.Lesson.Solution[here.Run.Lesson.StepsTaken()])
-		all := diagram.Ordered(w, here.Choices(false))
+		all := diagram.SortByRow(w, here.Choices(false))
 		n := slices.Index(all, c)
 		if n < 0 {
 			n = len(all) + slices.Index(here.Choices(true), c)
@@ -159,8 +159,8 @@ func (lp *lessonPage) solveExercise(p presets.Preset) {
 			lp.tapElement(button)
 		}
 		here.Take(c)
-		if here.Card().Kind == session.YourTurn {
-			lp.waitForCardText(narrate.Steps(here.Run.Lesson.StepsTaken()) + " so far")
+		if here.Card().Kind == session.ExerciseCard {
+			lp.waitForCardText(narrate.FormatSteps(here.Run.Lesson.StepsTaken()) + " so far")
 		}
 	}
 	lp.waitForCardText(here.Run.Lesson.DescribeResult())
@@ -291,7 +291,7 @@ func TestLessonPageWorksByKeyboard(t *testing.T) {
 	r.pressKeys("Enter", "Enter", "ArrowRight", "Enter", " ")
 	r.waitForValue("location.hash + document.querySelectorAll('.because').length", "#10")
 	seed := r.eval(`JSON.parse(localStorage.getItem("synod:/this browser/synod/course.json").split(" ").slice(2).join(" ")).seed`)
-	for place, n := range narrate.Order(seed, first) { // the same order as in the full program
+	for place, n := range narrate.ShuffleAnswers(seed, first) { // the same order as in the full program
 		if first.Answers[n].Right {
 			r.pressKeys(fmt.Sprint(place + 1))
 		}

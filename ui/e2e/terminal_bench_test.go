@@ -108,7 +108,7 @@ const lastTextOfFrame = "menu"
 // recordOutage returns the file of a store that has run for so long, with a crash in the middle.
 func recordOutage(b *testing.B, length time.Duration) string {
 	b.Helper()
-	s, err := session.Play("quorum", "", 1, presets.Protocols())
+	s, err := session.OpenFreePlay("quorum", "", 1, presets.Protocols())
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -121,7 +121,7 @@ func recordOutage(b *testing.B, length time.Duration) string {
 	}
 
 	path := filepath.Join(b.TempDir(), "outage.synod")
-	if err := os.WriteFile(path, []byte(s.Journal.Whole()), 0o600); err != nil {
+	if err := os.WriteFile(path, []byte(s.Journal.CompleteText()), 0o600); err != nil {
 		b.Fatal(err)
 	}
 	return path

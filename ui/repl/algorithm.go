@@ -20,14 +20,14 @@ func (n *algorithmNarrator) showPicture(s *session.Session, picture string) []st
 	n.picture = picture
 	n.quoted = nil
 
-	listing := algorithm.Requested(picture, s.Time.Cursor())
+	listing := algorithm.RequestedListing(picture, s.Timeline.Cursor())
 	switch {
 	case listing == nil:
 		return nil
 	case !listing.HasCode():
 		return []string{"This protocol has no pseudocode. The command why explains a step."}
 	}
-	return listing.At(nil).QuoteAll()
+	return listing.At(nil).DescribeAllLines()
 }
 
 // followScript is like showPicture for the picture that the script asks for at the cursor, if that has changed.
@@ -48,8 +48,8 @@ func (n *algorithmNarrator) quoteStep(s *session.Session, p *timeline.Point) []s
 	}
 
 	n.quoted = p
-	if listing := algorithm.Requested(n.picture, p); listing != nil {
-		return listing.At(p.Explain()).Quote()
+	if listing := algorithm.RequestedListing(n.picture, p); listing != nil {
+		return listing.At(p.Explain()).DescribeMarkedLines()
 	}
 	return nil
 }

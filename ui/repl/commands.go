@@ -61,19 +61,19 @@ var handlers = map[string]func(r *repl, argument string){
 // execInput executes a line as the user has typed it. An empty line goes forward, and a number takes a choice or
 // answers the open question.
 func (r *repl) execInput(typed string) {
-	var reading command.Reading
+	var reading command.ParsedLine
 	number, err := strconv.Atoi(typed)
 	isNumber := err == nil
 	if !isNumber {
-		reading = command.Read(typed, r.session, command.Plain)
+		reading = command.Parse(typed, r.session, command.Plain)
 	}
-	if r.round != nil && reading.Word != "quit" && reading.Word != "step" {
+	if r.round != nil && reading.Command != "quit" && reading.Command != "step" {
 		r.execRoundLine(typed)
 		return
 	}
 
 	justListed := r.justListed
-	r.justListed = reading.Word == "?"
+	r.justListed = reading.Command == "?"
 
 	switch {
 	case typed == "":
@@ -84,10 +84,10 @@ func (r *repl) execInput(typed string) {
 		r.refuse("%s", reading.Problem)
 	case reading.Definitions != nil:
 		r.printLines(reading.Definitions...)
-	case reading.Word == "":
+	case reading.Command == "":
 		r.execScriptLine(reading)
 	case r.reader == nil || !r.execLessonCommand(reading):
-		handlers[reading.Word](r, reading.Argument)
+		handlers[reading.Command](r, reading.Argument)
 	}
 }
 
@@ -115,20 +115,20 @@ func (r *repl) execNumber(number int, justListed bool) {
 	}
 }
 
-// execScriptLine passes the reading of a typed line to session.Session.Say, unless a lesson has its own use for it.
-func (r *repl) execScriptLine(reading command.Reading) {
+// execScriptLine passes the reading of a typed line to session.Session.Execute, unless a lesson has its own use for it.
+func (r *repl) execScriptLine(reading command.ParsedLine) {
 	line := reading.Line
 	if reading.Echo != "" {
 		r.printf("%s", reading.Echo)
 	}
-	if command.FailsExpectation(line, r.session.Time.Cursor()) {
+	if command.FailsExpectation(line, r.session.Timeline.Cursor()) {
 		r.failedExpectations++
 	}
 	if r.reader != nil && r.execLessonStep(line) {
 		return
 	}
 
-	at := r.session.Time.Cursor()
+	at := r.session.Timeline.Cursor()
 	var problem string
 	r.runAction(func() (msg string) {
 		msg, problem = r.session.Execute(line)
@@ -156,7 +156,7 @@ func (r *repl) printPicture(picture string) {
 	switch listing := r.algorithm.showPicture(r.session, picture); {
 	case listing != nil:
 		r.printLines(listing...)
-		r.printAlgorithm(r.session.Time.Cursor())
+		r.printAlgorithm(r.session.Timeline.Cursor())
 	case picture == "network":
 		r.printNetwork()
 	case picture == "grid":
@@ -169,7 +169,7 @@ func (r *repl) printPicture(picture string) {
 // noteRequest remembers the client of a request that the user has made at a point. The first one switches the
 // automatic clients off.
 func (r *repl) noteRequest(call engine.Choice, at *timeline.Point) {
-	client := r.session.Time.Cursor().World.Spell(call).From
+	client := r.session.Timeline.Cursor().World.Spell(call).From
 	if !slices.Contains(r.ownClients, client) {
 		r.ownClients = append(r.ownClients, client)
 	}
@@ -184,7 +184,7 @@ func (r *repl) countOpenRequests() int {
 		return 0
 	}
 
-	w := r.session.Time.Cursor().World
+	w := r.session.Timeline.Cursor().World
 	n := len(r.session.Queued())
 	for _, client := range r.ownClients {
 		if w.Node(client) != nil && w.Up(client) && w.History().Pending(client) != nil {
@@ -196,10 +196,10 @@ func (r *repl) countOpenRequests() int {
 
 // step runs the command "step [N]", which stands for N empty lines. It stops early where the run does not move.
 func (r *repl) step(argument string) {
-	for range command.Count(argument) {
-		point, card := r.session.Time.Cursor(), r.last
+	for range command.ParseCount(argument) {
+		point, card := r.session.Timeline.Cursor(), r.last
 		r.goForward()
-		if r.session.Time.Cursor() == point && r.last.Text == card.Text {
+		if r.session.Timeline.Cursor() == point && r.last.Text == card.Text {
 			return
 		}
 	}
@@ -214,7 +214,7 @@ func (r *repl) goToStep(argument string) {
 
 	r.runAction(func() (msg string) {
 		for done := false; !done; {
-			msg, done = command.ApproachStep(r.session, command.Count(argument))
+			msg, done = command.StepTowards(r.session, command.ParseCount(argument))
 		}
 		return msg
 	})
@@ -223,11 +223,11 @@ func (r *repl) goToStep(argument string) {
 // runAction calls do, and then prints the step taken if any, new narration, the exercise's status
 // and do's message.
 func (r *repl) runAction(do func() string) {
-	before := r.session.Time.Cursor()
+	before := r.session.Timeline.Cursor()
 	msg := do()
-	if r.session.Time.Cursor() != before {
+	if r.session.Timeline.Cursor() != before {
 		r.printStep()
-		r.last.Point = r.session.Time.Cursor()
+		r.last.Point = r.session.Timeline.Cursor()
 	}
 	if r.printNarration() && msg == session.MsgAsk {
 		msg = "" // the question has its own instruction
@@ -238,8 +238,8 @@ func (r *repl) runAction(do func() string) {
 
 // printStep prints the last step and its outcomes.
 func (r *repl) printStep() {
-	r.printRecordedDelays(r.session.Time.Cursor())
-	for _, msg := range narrate.Happened(r.session.Time.Cursor()) {
+	r.printRecordedDelays(r.session.Timeline.Cursor())
+	for _, msg := range narrate.DescribeForScreenReader(r.session.Timeline.Cursor()) {
 		r.printf("%s", msg)
 	}
 }
@@ -259,7 +259,7 @@ func (r *repl) printNarration() (asks bool) {
 		return false // the lesson's cards include these entries
 	}
 
-	r.printAlgorithm(r.session.Time.Cursor())
+	r.printAlgorithm(r.session.Timeline.Cursor())
 	for _, e := range r.session.Lesson.VisibleEntries() {
 		if r.printed[e] {
 			continue
@@ -294,7 +294,7 @@ func (r *repl) printOptionalQuestion(q *script.Entry) {
 
 // describeTrial returns the invitation to run the search of a "try" entry.
 func (r *repl) describeTrial(e *script.Entry) string {
-	return narrate.Braces(r.session.Lesson.DescribeTrial(e), func(string) (string, bool) { return "The command try", true })
+	return narrate.ExpandBraces(r.session.Lesson.DescribeTrial(e), func(string) (string, bool) { return "The command try", true })
 }
 
 // listChoices prints the possible steps, numbered, and the blocked ones with their reasons.
@@ -305,7 +305,7 @@ func (r *repl) listChoices() {
 		case row.Blocked != "":
 			r.printf("blocked: %s, %s", r.formatChoice(row.Choice), row.Blocked)
 			continue
-		case row.Prompt:
+		case row.NeedsArguments:
 			r.printf("%d: %s, which needs arguments", n+1, r.formatChoice(row.Choice))
 		case row.Scripted:
 			r.printf("%d: %s, which is next in the script", n+1, r.formatChoice(row.Choice))
@@ -321,7 +321,7 @@ func (r *repl) listChoices() {
 
 // formatChoice returns a choice with display names, in a form that can also be typed.
 func (r *repl) formatChoice(c engine.Choice) string {
-	return narrate.Line(r.session.Time.Cursor().World.Protocol(), c)
+	return narrate.FormatTypable(r.session.Timeline.Cursor().World.Protocol(), c)
 }
 
 // takeNumbered takes the choice with the number that listChoices gave it.
@@ -335,13 +335,13 @@ func (r *repl) takeNumbered(number int) {
 		if n != number {
 			continue
 		}
-		if row.Prompt {
+		if row.NeedsArguments {
 			r.refuse("it needs arguments; type: %s %s", r.formatChoice(row.Choice),
 				strings.TrimPrefix(narrate.Usage(row.Spec), row.Choice.Kind+" "))
 			return
 		}
 
-		at := r.session.Time.Cursor()
+		at := r.session.Timeline.Cursor()
 		r.runAction(func() string { return r.session.Take(row.Choice).Text })
 		if row.Choice.Verb == engine.CallOp {
 			r.noteRequest(row.Choice, at)
@@ -374,10 +374,10 @@ func (r *repl) runTrial() {
 	if !ok {
 		return
 	}
-	if found.Walk != nil {
+	if found.Counterexample != nil {
 		n := 0
-		for i := range found.Walk.Entries {
-			if e := &found.Walk.Entries[i]; e.Kind == script.Choose {
+		for i := range found.Counterexample.Entries {
+			if e := &found.Counterexample.Entries[i]; e.Kind == script.Choose {
 				n++
 				if n > found.At {
 					r.printf("%d: %s", n, r.formatChoice(e.Choice))
@@ -390,7 +390,7 @@ func (r *repl) runTrial() {
 
 // searchAndPrint runs the search of a "try" entry, which may be nil, and prints the verdict. It reports
 // whether the search ran.
-func (r *repl) searchAndPrint(e *script.Entry) (found session.Tried, ok bool) {
+func (r *repl) searchAndPrint(e *script.Entry) (found session.TrialResult, ok bool) {
 	if e == nil {
 		r.refuse("the lesson has no model check here.")
 		return found, false
@@ -422,7 +422,7 @@ func (r *repl) answerQuestion(rest string) {
 	if why != "" {
 		r.printf("%s", why)
 	}
-	r.printAlgorithm(r.session.Time.Cursor())
+	r.printAlgorithm(r.session.Timeline.Cursor())
 	if r.session.Lesson.Question() == nil && r.session.Lesson.IsOver() {
 		r.printRecap()
 	}
@@ -430,7 +430,7 @@ func (r *repl) answerQuestion(rest string) {
 
 // printReason explains the last step, quotes the lines of the algorithm that it has marked, and cites the source of its rule.
 func (r *repl) printReason() {
-	story := explain.StoryAt(r.session.Time.Cursor())
+	story := explain.StoryAt(r.session.Timeline.Cursor())
 	if story.Step == nil {
 		r.printf("Nothing has happened yet.")
 		return
@@ -441,7 +441,7 @@ func (r *repl) printReason() {
 		paragraphs = []string{story.Why}
 	}
 	if r.session.Lesson.Question() == nil {
-		paragraphs = append(paragraphs, algorithm.Of(story.Step.From.System()).At(story.Step).Quote()...)
+		paragraphs = append(paragraphs, algorithm.Of(story.Step.From.System()).At(story.Step).DescribeMarkedLines()...)
 	}
 	for _, paragraph := range paragraphs {
 		if paragraph != "" {
@@ -470,7 +470,7 @@ func (r *repl) printStatus(name string) {
 
 // printState prints the state of the named node, or of all nodes if name is empty.
 func (r *repl) printState(name string) {
-	w := r.session.Time.Cursor().World
+	w := r.session.Timeline.Cursor().World
 	sentences := command.DescribeNodes(w, name)
 	if sentences == nil {
 		r.refuse("there is no node '%s'; expected %s.", name, w.System().Nearest(name, w.System().NodeNames()))
@@ -481,7 +481,7 @@ func (r *repl) printState(name string) {
 // printHistory describes a history chart, such as "versions", in sentences. An empty name selects the chart that
 // explains the latest events. For a protocol without such charts, it prints the state instead.
 func (r *repl) printHistory(name string) {
-	at := r.session.Time.Cursor()
+	at := r.session.Timeline.Cursor()
 	names := history.Names(at.World.System())
 	switch {
 	case names == nil:
@@ -490,7 +490,7 @@ func (r *repl) printHistory(name string) {
 		r.refuse("there is no history '%s'; expected %s.", name, usertext.Nearest(name, names))
 	default:
 		r.printSentences(history.View{At: at, Delayed: r.session.Sim.Instructions().Delayed,
-			Name: name, Asks: r.session.Lesson.Question() != nil})
+			Name: name, HasOpenQuestion: r.session.Lesson.Question() != nil})
 	}
 }
 
@@ -508,7 +508,7 @@ func (r *repl) printComparison() {
 
 	r.printf("%s", c.Headline)
 	r.printLines(history.OfComparison(c, len(c.Steps)-1, "", "").LedgerSentences()...)
-	if at, end := r.session.Time.Cursor(), c.Steps[len(c.Steps)-1][1]; end.Step > at.Step {
+	if at, end := r.session.Timeline.Cursor(), c.Steps[len(c.Steps)-1][1]; end.Step > at.Step {
 		r.printf("Both runs were played on. Your run stays at step %d.", at.Step)
 	}
 }

@@ -9,7 +9,7 @@ import (
 )
 
 func TestEveryCommandHasAHandler(t *testing.T) {
-	got, want := slices.Sorted(maps.Keys(handlers)), slices.Sorted(slices.Values(command.Words(command.Plain)))
+	got, want := slices.Sorted(maps.Keys(handlers)), slices.Sorted(slices.Values(command.ListCommands(command.Plain)))
 	if !slices.Equal(got, want) {
 		t.Errorf("got handlers for %q, want %q", got, want)
 	}

@@ -45,7 +45,7 @@ func (r *repl) printRecap() {
 	if len(l.Sources) > 0 {
 		r.printf("Sources: %s", strings.Join(l.Sources, "; "))
 	}
-	if err := r.session.Lesson.Progress.Wrong; err != nil {
+	if err := r.session.Lesson.Progress.WriteErr; err != nil {
 		r.printf("%s", err.Error())
 	}
 	r.printMessage(r.describeNextScene())

@@ -92,10 +92,10 @@ func (r *repl) readEvalLoop(lines <-chan input, ended <-chan error, prompt bool)
 		r.session.Journal.Retry()
 		r.execInput(strings.TrimSpace(narrate.Clean(next.line)))
 		if r.hasQuit {
-			r.printf("Left at step %d.", r.session.Time.Cursor().Step)
+			r.printf("Left at step %d.", r.session.Timeline.Cursor().Step)
 			return r.out.Flush()
 		}
-		if news := r.session.Journal.News(); news != "" {
+		if news := r.session.Journal.TakeSaveNotice(); news != "" {
 			r.printf("%s", news)
 		}
 	}

@@ -26,7 +26,7 @@ const (
 
 // printClusterIntro prints the settings of a cluster that runs by itself, and how to drive it.
 func (r *repl) printClusterIntro() {
-	sys := r.session.Time.Cursor().World.System()
+	sys := r.session.Timeline.Cursor().World.System()
 	example := sys.Nodes()[0].ID
 	for _, n := range sys.Nodes() {
 		if sys.Role(n.ID).Hub {
@@ -54,7 +54,7 @@ func (r *repl) setSimulation(name, value string) {
 func (r *repl) play(argument string) {
 	limit := defaultPlayTime
 	if argument != "" {
-		limit = command.Duration(argument)
+		limit = command.ParseDuration(argument)
 	}
 	r.playUntil(limit, func() bool { return false })
 }
@@ -72,10 +72,10 @@ func (r *repl) runUntilIdle(argument string) {
 func (r *repl) playUntil(limit time.Duration, isDone func() bool) {
 	s := r.session
 	s.HandToSchedulerIfUnscripted()
-	firstStep := s.Time.Cursor().Step
+	firstStep := s.Timeline.Cursor().Step
 	passed, msg, isRunning := r.simulateFor(limit, isDone)
 
-	r.printf("%g s and %s have passed.", passed.Seconds(), narrate.Steps(max(0, s.Time.Cursor().Step-firstStep)))
+	r.printf("%g s and %s have passed.", passed.Seconds(), narrate.FormatSteps(max(0, s.Timeline.Cursor().Step-firstStep)))
 	r.printMessage(msg)
 	if isRunning && s.IsIdle() {
 		r.printWhyIdle()
@@ -89,7 +89,7 @@ func (r *repl) printStarvation() {
 		return
 	}
 	if starved := r.session.Sim.Starvation(); starved.Waiting != nil {
-		r.printf("%s A request with 'call %s' does not wait.", starved.Describe(r.session.Time.Cursor().State()), starved.Waiting[0])
+		r.printf("%s A request with 'call %s' does not wait.", starved.Describe(r.session.Timeline.Cursor().State()), starved.Waiting[0])
 	}
 }
 
@@ -99,7 +99,7 @@ func (r *repl) simulateFor(limit time.Duration, isDone func() bool) (passed time
 	feed := momentFeed{repl: r}
 	isRunning = true
 	for isRunning && passed < limit {
-		before := r.session.Time.Cursor()
+		before := r.session.Timeline.Cursor()
 		var result action.Result
 		result, isRunning = r.session.Elapse(sim.Tick)
 		msg = result.Text
@@ -123,12 +123,12 @@ func (r *repl) printWhyIdle() {
 		return
 	}
 
-	if remedy := outlook.SuggestRemedy(s.Time.Cursor().State()); remedy != "" {
+	if remedy := outlook.SuggestRemedy(s.Timeline.Cursor().State()); remedy != "" {
 		r.printf("%s", remedy)
 	}
 
 	// If a slow network is putting off a step, the wait may only look endless: that step is still to come.
-	reason, _ := explain.EndlessWait(s.Time.Cursor())
+	reason, _ := explain.ExplainEndlessWait(s.Timeline.Cursor())
 	if reason != "" && !s.Sim.PutsOffStep() {
 		r.printf("%s.", reason)
 	}
@@ -143,8 +143,8 @@ type momentFeed struct {
 
 // printSince prints the steps after a point, up to the cursor, and then the script's narration at the cursor.
 func (f *momentFeed) printSince(before *timeline.Point) {
-	line := f.session.Time.Line()
-	lastStep := f.session.Time.Cursor().Step
+	line := f.session.Timeline.Line()
+	lastStep := f.session.Timeline.Cursor().Step
 	for step := before.Step + 1; step <= lastStep; step++ {
 		f.reportStep(line[step])
 	}
@@ -169,7 +169,7 @@ func (f *momentFeed) reportStep(p *timeline.Point) {
 	}
 
 	f.flush()
-	for _, sentence := range narrate.Happened(p) {
+	for _, sentence := range narrate.DescribeForScreenReader(p) {
 		f.printf("%s", sentence)
 	}
 	f.printAlgorithm(p)
@@ -213,9 +213,9 @@ func (f *momentFeed) flush() {
 
 // printNetwork prints what the network view shows, as sentences.
 func (r *repl) printNetwork() {
-	at := r.session.Time.Cursor()
+	at := r.session.Timeline.Cursor()
 	view := &network.View{At: at, Delayed: r.session.Sim.Instructions().Delayed}
-	view.Covers = r.session.Lesson.HidesOutcome()
+	view.HidesGlobalFacts = r.session.Lesson.HidesOutcome()
 	for _, sentence := range network.New(at.World).Describe(view) {
 		r.printf("%s", sentence)
 	}

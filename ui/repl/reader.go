@@ -29,9 +29,9 @@ func (r *repl) tryOpenLesson(s *script.Script, name, at string) bool {
 	var savedPlace userdata.Place
 	var savedRun *script.Script
 	if !r.opts.NoRecord {
-		savedPlace, savedRun = session.Was(lesson.ID)
+		savedPlace, savedRun = session.LoadSavedPlace(lesson.ID)
 	}
-	reader, msg, err := session.Enter(lesson, scene, at, savedPlace, savedRun, r.openRecorded)
+	reader, msg, err := session.OpenScene(lesson, scene, at, savedPlace, savedRun, r.openRecorded)
 	if err != nil {
 		return false
 	}
@@ -49,7 +49,7 @@ func (r *repl) tryOpenLesson(s *script.Script, name, at string) bool {
 		r.printf("%s", msgHowLesson)
 		r.printed[nil] = true // a dummy entry, so that the instructions are printed only once
 	}
-	if aim := lesson.Aim(); reader.At() == 0 && aim != "" {
+	if aim := lesson.Aim(); reader.CardIndex() == 0 && aim != "" {
 		r.printf("Aim: %s", aim)
 	}
 	r.printMessage(msg)
@@ -72,7 +72,7 @@ func (r *repl) startRecording(s *session.Session, name string) {
 	var create func() (*os.File, error)
 	if !r.opts.NoRecord {
 		create = func() (*os.File, error) { return userdata.Create(name) }
-		s.Lesson.KeepProgress()
+		s.Lesson.EnableProgressSaving()
 	}
 	s.Journal.Start(r.opts.Program, name, create)
 }
@@ -80,7 +80,7 @@ func (r *repl) startRecording(s *session.Session, name string) {
 // printCard prints the current card: the step since the previous one, its paragraph and its task.
 func (r *repl) printCard() {
 	r.session = r.reader.Run
-	r.reader.Keep() // saves the student's place
+	r.reader.SavePlace() // saves the student's place
 	c := r.reader.Card()
 	r.printStepsTo(c)
 
@@ -92,7 +92,7 @@ func (r *repl) printCard() {
 	if c.Title != "" {
 		r.printf("Chapter: %s.", c.Title)
 	}
-	if c.Text != "" && c.Text != session.Did(c.Point) { // the step itself is printed above
+	if c.Text != "" && c.Text != session.SummarizeStep(c.Point) { // the step itself is printed above
 		r.printf("%s", stripBraces(c.Text))
 	}
 	if c.Verdict != "" {
@@ -106,8 +106,8 @@ func (r *repl) printCard() {
 // narration or a solved exercise, unless the previous card had the same chart.
 func showsNewHistory(c, previous session.Card) bool {
 	hasChart := c.Grid // a card shows either the history chart ("grid") or the network
-	hasNarration := c.Kind == session.Telling
-	isSolvedExercise := c.Kind == session.Reached
+	hasNarration := c.Kind == session.TextCard
+	isSolvedExercise := c.Kind == session.SolvedCard
 	if !hasChart || (!hasNarration && !isSolvedExercise) {
 		return false
 	}
@@ -122,11 +122,11 @@ func (r *repl) printStepsTo(c session.Card) {
 	previous := r.last
 	isUnchanged := c.Point == previous.Point && c.Diagram == previous.Diagram
 	isAtStart := c.Point.Parent == nil
-	isRecap := c.Kind == session.Closing
+	isRecap := c.Kind == session.RecapCard
 
 	// A Trying card invites the student to run the model checker. After an exercise, the card rewinds the run to the
 	// exercise's start, so there are no new steps to print. Only in that case does a Trying card have a text.
-	isRewound := c.Kind == session.Trying && c.Text != ""
+	isRewound := c.Kind == session.TrialCard && c.Text != ""
 	if isUnchanged || isAtStart || isRecap || isRewound {
 		return
 	}
@@ -147,9 +147,9 @@ func (r *repl) printStepsTo(c session.Card) {
 // lastPrintedStep keeps such steps from appearing twice.
 func (r *repl) printRoutineSteps(lastPrintedStep int) {
 	for _, routine := range r.reader.RoutineSteps() {
-		isAlreadyPrinted := routine.Kind == session.YourTurn && routine.Point.Step <= lastPrintedStep
+		isAlreadyPrinted := routine.Kind == session.ExerciseCard && routine.Point.Step <= lastPrintedStep
 		if !isAlreadyPrinted {
-			r.printf("%s", cmp.Or(routine.Text, session.Did(routine.Point)))
+			r.printf("%s", cmp.Or(routine.Text, session.SummarizeStep(routine.Point)))
 		}
 	}
 }
@@ -157,27 +157,27 @@ func (r *repl) printRoutineSteps(lastPrintedStep int) {
 // printTask prints what a card asks the user to do, or how that has turned out.
 func (r *repl) printTask(c session.Card) {
 	switch c.Kind {
-	case session.Asking:
+	case session.QuestionCard:
 		r.printQuestion(c.Entry)
 
-	case session.Trying: // an invitation to run the model checker, until there is a result
+	case session.TrialCard: // an invitation to run the model checker, until there is a result
 		if result := r.session.Lesson.Trials[c.Entry]; result != "" {
 			r.printf("%s", result)
 			return
 		}
 		r.printf("%s", r.describeTrial(c.Entry))
 
-	case session.YourTurn: // an exercise in progress
-		if whyUnreachable := r.reader.OutOfReach(); whyUnreachable != "" {
+	case session.ExerciseCard: // an exercise in progress
+		if whyUnreachable := r.reader.ExplainLostGoal(); whyUnreachable != "" {
 			r.printf("%s", stripBraces(whyUnreachable))
 			return
 		}
 		r.printf("%s", stripBraces(r.session.Lesson.DescribeGoal()))
 
-	case session.Reached: // a solved exercise
+	case session.SolvedCard: // a solved exercise
 		r.printWords(r.session.Lesson.DescribeGoal())
 
-	case session.Closing:
+	case session.RecapCard:
 		r.printLessonEnd(c.Text)
 	}
 }
@@ -199,7 +199,7 @@ func (r *repl) printLessonEnd(recap string) {
 
 func (r *repl) printQuestion(q *script.Entry) {
 	r.printf("Question: %s", q.Text)
-	for place, n := range r.reader.Order(q) {
+	for place, n := range r.reader.AnswerOrder(q) {
 		r.printf("answer %d: %s", place+1, q.Answers[n].Text)
 	}
 	if r.session.Lesson.Answers[q] == 0 {
@@ -208,10 +208,10 @@ func (r *repl) printQuestion(q *script.Entry) {
 }
 
 // execLessonCommand executes a command that has a special meaning in a lesson, and reports whether it had.
-func (r *repl) execLessonCommand(c command.Reading) bool {
-	switch c.Word {
+func (r *repl) execLessonCommand(c command.ParsedLine) bool {
+	switch c.Command {
 	case "answer":
-		r.onLessonNumber(command.Count(c.Argument))
+		r.onLessonNumber(command.ParseCount(c.Argument))
 	case "forward", "script":
 		r.nextCard()
 	case "?":
@@ -221,7 +221,7 @@ func (r *repl) execLessonCommand(c command.Reading) bool {
 	case "back":
 		r.navigate(r.reader.Back)
 	case "again":
-		r.navigate(r.reader.Again)
+		r.navigate(r.reader.Restart)
 	default:
 		return false
 	}
@@ -232,7 +232,7 @@ func (r *repl) execLessonCommand(c command.Reading) bool {
 func (r *repl) execLessonStep(line string) bool {
 	c, err := engine.ParseChoice(line)
 	switch card := r.reader.Card(); {
-	case err != nil || card.Kind == session.YourTurn:
+	case err != nil || card.Kind == session.ExerciseCard:
 		return false
 	case c.Verb == engine.CrashHost && engine.HostID(c.From) == card.Crash:
 		r.nextCard()
@@ -253,8 +253,8 @@ func (r *repl) navigate(do func() error) {
 
 // updateExercise checks the exercise after a typed step and prints its card.
 func (r *repl) updateExercise() {
-	if r.reader.Card().Kind == session.YourTurn {
-		r.reader.Judge()
+	if r.reader.Card().Kind == session.ExerciseCard {
+		r.reader.ShowCardIfSolved()
 		r.runCoach()
 		r.printCard()
 	}
@@ -267,17 +267,17 @@ func (r *repl) exerciseChoices() []engine.Choice {
 
 // nextCard goes to the next card, or says what the current one waits for.
 func (r *repl) nextCard() {
-	if r.reader.ToTry() != nil {
+	if r.reader.PendingTrial() != nil {
 		r.runLessonTrial()
 		return
 	}
-	msg, over, err := r.reader.Onward()
+	msg, over, err := r.reader.Advance()
 	switch {
 	case err != nil:
 		r.refuse("%s", err)
 	case over:
 		r.openNextScene()
-	case r.reader.Waits() != "" && msg != "":
+	case r.reader.DescribeRequiredAction() != "" && msg != "":
 		r.printf("%s", msg)
 	default:
 		if msg != "" {
@@ -290,7 +290,7 @@ func (r *repl) nextCard() {
 // onLessonNumber answers the open question or takes the exercise's nth choice.
 func (r *repl) onLessonNumber(n int) {
 	c := r.reader.Card()
-	if c.Kind != session.Asking {
+	if c.Kind != session.QuestionCard {
 		all := r.exerciseChoices()
 		if n < 1 || n > len(all) {
 			r.rejectNumber(n, len(all))
@@ -306,7 +306,7 @@ func (r *repl) onLessonNumber(n int) {
 		r.refuse("no open question has an answer '%d'.", n)
 		return
 	}
-	a := c.Entry.Answers[r.reader.Order(c.Entry)[n-1]]
+	a := c.Entry.Answers[r.reader.AnswerOrder(c.Entry)[n-1]]
 	r.reader.Answer(n)
 	if why := a.Because; why != "" {
 		r.printf("%s", why)
@@ -321,11 +321,11 @@ func (r *repl) onLessonNumber(n int) {
 // runLessonTrial runs the search that the card asks for, and opens the counterexample if there is
 // one.
 func (r *repl) runLessonTrial() {
-	found, ok := r.searchAndPrint(r.reader.ToTry())
-	if !ok || found.Walk == nil {
+	found, ok := r.searchAndPrint(r.reader.PendingTrial())
+	if !ok || found.Counterexample == nil {
 		return
 	}
-	err := r.reader.Through(found, func(s *script.Script) (*session.Session, error) { return session.Open(s, presets.Protocols()) })
+	err := r.reader.EnterCounterexample(found, func(s *script.Script) (*session.Session, error) { return session.Open(s, presets.Protocols()) })
 	if err != nil {
 		r.refuse("%s", err)
 		return
@@ -352,7 +352,7 @@ func (r *repl) listExerciseChoices() {
 		r.printf("%d: %s", i+1, r.formatChoice(c))
 	}
 	if len(all) == 0 {
-		r.printf("%s", stripBraces(narrate.Capital(r.reader.Waits())))
+		r.printf("%s", stripBraces(narrate.Capitalize(r.reader.DescribeRequiredAction())))
 	}
 }
 

@@ -81,7 +81,7 @@ func (r *repl) closeRound() {
 // printDecision prints the user's local view, the question and the options.
 func (r *repl) printDecision() {
 	d := r.round.Current
-	r.printf("%s. You are %s.", narrate.Capital(r.round.Position()), d.Name())
+	r.printf("%s. You are %s.", narrate.Capitalize(r.round.Position()), d.Name())
 	for _, sentence := range network.New(d.States()...).Describe(d.NetworkView()) {
 		r.printf("%s", sentence)
 	}
@@ -102,7 +102,7 @@ func (r *repl) decide(option int) {
 		d.Conclude(d.Search(context.Background(), nil)())
 	}
 	d.Run.Seek(d.Run.LastStep())
-	for _, p := range d.Run.Time.Line()[d.Taken.Step:] {
+	for _, p := range d.Run.Timeline.Line()[d.Taken.Step:] {
 		r.printf("Step %d: %s", p.Step, d.DescribeStep(p))
 	}
 	if d.Outcome == roleplay.Harmful {

@@ -56,7 +56,7 @@ type repl struct {
 	clientSwitch command.ClientSwitch
 	ownClients   []engine.NodeID // the clients for which the user has typed a request
 	hasQuit      bool
-	unkept       []*session.Unkept // what could not be saved
+	unkept       []*session.SaveError // what could not be saved
 
 	failedExpectations int   // typed expectations that were false or invalid
 	refusedLines       []int // their numbers
@@ -69,7 +69,7 @@ type repl struct {
 // unkept lists what could not be saved. err comes from the script, in, out or ended, or is ErrHungUp. Without
 // prompt, a false expectation or a refused line is an error too, which is returned once the input has ended.
 // If out has a method Warn(string), it is told of the requests that such input leaves open.
-func Run(o Options, in io.Reader, out io.Writer, prompt bool, ended <-chan error) (unkept []*session.Unkept, err error) {
+func Run(o Options, in io.Reader, out io.Writer, prompt bool, ended <-chan error) (unkept []*session.SaveError, err error) {
 	r := &repl{opts: o, out: bufio.NewWriter(out), printed: map[*script.Entry]bool{}}
 	if o.Scene < len(o.Playlist) && playlist.IsSlide(o.Open) {
 		if !r.printSlides() {
@@ -140,7 +140,7 @@ func (r *repl) printf(format string, args ...any) {
 func playToOpeningPoint(session *session.Session, recording *script.Script, at string) string {
 	problem := session.Begin()
 	if recording != nil {
-		session.Journal.Continue(recording)
+		session.Journal.RestoreRecording(recording)
 		return problem
 	}
 	if problem != "" {
@@ -194,7 +194,7 @@ func (r *repl) closeRun() {
 	r.algorithm = algorithmNarrator{}
 	switch {
 	case r.reader != nil:
-		r.reader.Keep()
+		r.reader.SavePlace()
 		r.unkept = append(r.unkept, r.reader.Finish()...)
 		r.reader, r.last = nil, session.Card{}
 	case r.session != nil:
@@ -205,8 +205,8 @@ func (r *repl) closeRun() {
 // printIntro prints the title, the narration at the cursor, and a message.
 func (r *repl) printIntro(msg string) {
 	r.printf("%s", r.session.Script.Head.Title)
-	sys := r.session.Time.Cursor().World.System()
-	r.printf("%s: %s.", sys.Protocol().Name, narrate.Cast(sys))
+	sys := r.session.Timeline.Cursor().World.System()
+	r.printf("%s: %s.", sys.Protocol().Name, narrate.DescribeRoles(sys))
 	if len(r.printed) == 0 && r.opts.Play == nil {
 		r.printf("%s", msgHow)
 	}
@@ -235,7 +235,7 @@ var keylessMessages = map[string]string{
 
 // stripBraces replaces each {action} in msg by the action's name, which is also its command.
 func stripBraces(msg string) string {
-	return narrate.Braces(msg, func(action string) (string, bool) { return action, action != "" })
+	return narrate.ExpandBraces(msg, func(action string) (string, bool) { return action, action != "" })
 }
 
 // printMessage prints a message of package session, if there is one, reworded for the REPL.
@@ -247,7 +247,7 @@ func (r *repl) printMessage(msg string) {
 		msg += " " + r.describeNextScene()
 	}
 	msg = stripBraces(msg)
-	if msg != "" && msg != r.session.DescribeViolation(r.session.Time.Cursor()) { // printStep has already reported a violation
+	if msg != "" && msg != r.session.DescribeViolation(r.session.Timeline.Cursor()) { // printStep has already reported a violation
 		r.printf("%s", msg)
 	}
 }

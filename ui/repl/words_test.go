@@ -14,7 +14,7 @@ import (
 // input lines.
 func driveCluster(t *testing.T, protocol, input string, isTerminal bool) (string, error) {
 	t.Helper()
-	s, err := session.Play(protocol, "", 1, presets.Protocols())
+	s, err := session.OpenFreePlay(protocol, "", 1, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -100,7 +100,7 @@ func (a *app) currentAddress() string {
 	if r == nil {
 		return ""
 	}
-	if a.lesson != nil && a.lesson.Reader().Found() {
+	if a.lesson != nil && a.lesson.Reader().IsInCounterexample() {
 		return r.Name // the steps of a found run are not in the script
 	}
 	p, name := r.LastScriptedUpToCursor(), a.nameToReopen(r)
@@ -155,7 +155,7 @@ func isUnmodifiedPreset(name string, s *script.Script) bool {
 // isAtScriptedStep reports whether the cursor is at the start of the run or at a step of its script, rather than
 // at a step that the user has added.
 func isAtScriptedStep(r *runview.Run) bool {
-	cursor := r.Time.Cursor()
+	cursor := r.Timeline.Cursor()
 	return cursor.Parent == nil || r.IsScripted(cursor)
 }
 
@@ -178,7 +178,7 @@ func (a *app) encodeRunInURL(r *runview.Run) (url, omitted string, err error) {
 	begin, end := r.Journal.Trim()
 	isTrimmed := begin != 0 || end != 0
 	if !isTrimmed {
-		address = withOpeningPoint(address, clip.Kept(played), r.Time.Cursor())
+		address = withOpeningPoint(address, clip.Kept(played), r.Timeline.Cursor())
 	}
 	return a.options.Site + "#" + address, omitted, nil
 }

@@ -171,9 +171,9 @@ func (a *app) CurrentRun() *runview.Run {
 	return nil
 }
 
-func (a *app) RunScreenRun() *runview.Run     { return a.runScreen.Run() }
-func (a *app) ShowPairing(p *runview.Pairing) { a.runScreen.ShowPairing(p) }
-func (a *app) DiagramOptions() pane.Space     { return a.runScreen.DiagramOptions() }
+func (a *app) RunScreenRun() *runview.Run           { return a.runScreen.Run() }
+func (a *app) ShowPairing(p *runview.Pairing)       { a.runScreen.ShowPairing(p) }
+func (a *app) DiagramOptions() pane.SequenceOptions { return a.runScreen.DiagramOptions() }
 
 func (a *app) SaveFile(name, text string) error {
 	if a.options.inBrowser() {

@@ -133,7 +133,7 @@ func (a *app) copyLink(file string) prompt.Result {
 		result.Status += " " + msgLinkFragment
 	}
 	if omitted != "" {
-		result.Status += " " + narrate.Capital(omitted) + "."
+		result.Status += " " + narrate.Capitalize(omitted) + "."
 	}
 	return result
 }
@@ -182,13 +182,13 @@ func (a *app) drawWholeDiagram(r *runview.Run) *canvas.Canvas {
 	// Reset what depends on the size of the screen.
 	v := r.View
 	v.Scroll = 0
-	v.Lines = false // the compact style
+	v.IsFrameless = false // the compact style
 	v.Cache = &pane.Cache{}
-	v.Still = &pane.Still{} // the scroll positions of the previous frame
+	v.ScrollState = &pane.ScrollState{} // the scroll positions of the previous frame
 
 	const fixedRows, rowsPerStep = 8, 3
-	c := a.newCopyCanvas(fixedRows + rowsPerStep*len(r.Time.Line()))
-	pane.SpaceTime(c, &v)
+	c := a.newCopyCanvas(fixedRows + rowsPerStep*len(r.Timeline.Line()))
+	pane.DrawSequence(c, &v)
 	return c
 }
 

@@ -24,7 +24,7 @@ func (a *app) Invalidate() {
 	a.upToDate = false
 	if r := a.CurrentRun(); r != nil {
 		r.Refresh()
-		r.View.Cache.Changed()
+		r.View.Cache.Invalidate()
 	}
 }
 
@@ -181,10 +181,10 @@ func (a *app) SetHighContrast(on bool) {
 func (a *app) applyTheme() {
 	theme := a.options.chooseTheme(a.darkBackground && !a.assumesLight)
 	if a.sixteenColors {
-		theme = theme.Sixteen()
+		theme = theme.With16Colours()
 	}
 	if a.highContrast {
-		theme = theme.Bright()
+		theme = theme.ForProjector()
 	}
 	a.canvas.SetTheme(theme)
 }

@@ -89,7 +89,7 @@ func (a *app) newExportJob(file, subject string) (*exportJob, error) {
 	}
 	j.source = r.Script
 	snapshot, nameOf, err := r.Journal.SnapshotOfLine()
-	j.snapshot, j.cursor = snapshot, nameOf(r.Time.Cursor())
+	j.snapshot, j.cursor = snapshot, nameOf(r.Timeline.Cursor())
 	return j, err
 }
 
@@ -297,7 +297,7 @@ func (j *exportJob) writeOutput(ctx context.Context, box *exportBox) exportDone 
 	}
 	for _, warning := range []string{j.fonts.Warning(), j.omitted} {
 		if warning != "" {
-			sentences = append(sentences, narrate.Capital(warning)+".")
+			sentences = append(sentences, narrate.Capitalize(warning)+".")
 		}
 	}
 	return exportDone{box: box, status: strings.Join(sentences, " "), url: j.url}

@@ -51,7 +51,7 @@ func Film(o Options, w, h int, s export.Stretch) (*export.Film, error) {
 		return nil, err
 	}
 	paced := pace.AtSpeed(o.Open, o.Speed, o.NoHold)
-	schedule := pace.ScheduleOfMoves(rundoc.Open(paced, first.run.Time.Start().State()), s.First, s.Last)
+	schedule := pace.ScheduleOfMoves(rundoc.Open(paced, first.run.Timeline.Start().State()), s.First, s.Last)
 	if !o.Motion {
 		schedule = schedule.WithoutMotion()
 	}
@@ -194,7 +194,7 @@ func (f *filmer) captureFrame() *export.Frame {
 	f.app.Invalidate()
 	f.app.drawWindow()
 	*frame = export.Frame{Shot: frame.Shot}
-	f.app.canvas.Shoot(&frame.Shot)
+	f.app.canvas.Capture(&frame.Shot)
 	frame.H, frame.Cells = f.rows, frame.Cells[:f.rows*frame.W]
 	v := &f.run.View
 	frame.Step, frame.Branch, frame.Said = v.Point.Step, v.Point.Branch.Name, runview.ScriptLines(v.Script)
@@ -223,21 +223,21 @@ func (f *filmer) captureQuestions() (questions []export.Question) {
 			q.Answers = append(q.Answers, export.Answer{Text: narrate.Clean(e.Answers[i].Text), Right: e.Answers[i].Right})
 			f.run.Stable = stable
 			delete(v.Answers, e)
-			delete(v.Tried, e)
+			delete(v.WrongAnswers, e)
 			if e.Objects(i + 1) {
-				v.Tried[e] = i + 1
+				v.WrongAnswers[e] = i + 1
 			} else {
 				v.Answers[e] = i + 1
 			}
-			v.Cache.Changed()
+			v.Cache.Invalidate()
 			f.app.drawWindow()
-			f.app.canvas.Shoot(&q.Answered[place])
+			f.app.canvas.Capture(&q.Answered[place])
 		}
-		delete(v.Tried, e)
+		delete(v.WrongAnswers, e)
 		v.Answers[e] = 1 + max(0, slices.IndexFunc(e.Answers, func(a script.Answer) bool { return a.Right }))
 		questions = append(questions, q)
 	}
 	f.run.Stable, v.Answers, f.run.Lesson.Answers = stable, answers, answers
-	v.Cache.Changed()
+	v.Cache.Invalidate()
 	return questions
 }

@@ -68,6 +68,6 @@ func toNoteScenes(scenes []Scene) (converted []notes.Scene) {
 }
 
 func newNotesScreen(scenes []Scene, o Options) (*notes.Screen, error) {
-	theme := func(dark bool) *canvas.Theme { return o.chooseTheme(dark).Bright() }
+	theme := func(dark bool) *canvas.Theme { return o.chooseTheme(dark).ForProjector() }
 	return notes.New(toNoteScenes(scenes), theme, o.ASCII, o.windowTitle("notes"), presets.Protocols())
 }

@@ -70,7 +70,7 @@ func (a *app) noteCurrentRun() {
 
 // locateCursor returns the position of a run that has the given recording.
 func locateCursor(r *runview.Run, recording string) playlist.Cursor {
-	at := r.Time.Cursor()
+	at := r.Timeline.Cursor()
 	if r.Running && !r.IsScripted(at) { // its steps have no notes, and need not be saved one by one
 		return playlist.Cursor{Recording: recording, Step: playlist.OffScript}
 	}
@@ -105,7 +105,7 @@ func (h *handOuts) noteCurrent(r *runview.Run, list catalog.Playlist) {
 
 	noted := h.open[r]
 	if r.Running { // its steps must not get slower as it grows
-		noted.hasWhatIf = noted.hasWhatIf || noted.isWhatIf(r, r.Time.Cursor())
+		noted.hasWhatIf = noted.hasWhatIf || noted.isWhatIf(r, r.Timeline.Cursor())
 	} else {
 		noted.hasWhatIf = noted.findWhatIf(r, list.Current().Script)
 	}

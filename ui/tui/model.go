@@ -109,7 +109,7 @@ func (m *Model) Resume(trace string) error { return m.app.resumeSession(trace) }
 // IsUnsaved reports whether the current run, or the progress in its lesson, could not be saved.
 func (m *Model) IsUnsaved() bool {
 	r := m.app.CurrentRun()
-	return r != nil && (r.Journal.Wrong != nil || r.Lesson.Progress.Wrong != nil)
+	return r != nil && (r.Journal.WriteErr != nil || r.Lesson.Progress.WriteErr != nil)
 }
 
 // Retry repeats the writes that have failed, as every key does.

@@ -169,7 +169,7 @@ func (a *app) ShowSearch() tea.Cmd {
 
 // TryChallenge opens a protocol's default cluster, and starts the challenge with that index in its playbook.
 func (a *app) TryChallenge(protocol string, index int) tea.Cmd {
-	cluster, err := session.Play(protocol, "", 0, a.env.Protocols)
+	cluster, err := session.OpenFreePlay(protocol, "", 0, a.env.Protocols)
 	if err != nil {
 		return a.Notify(narrate.Clean(err.Error()))
 	}

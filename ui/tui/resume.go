@@ -34,9 +34,9 @@ func (a *app) resumeToken() string {
 		state = resumeState{
 			Name:      r.Name,
 			Address:   a.nameToReopen(r),
-			Recording: r.Journal.Whole(),
+			Recording: r.Journal.CompleteText(),
 			Path:      r.Journal.Path(),
-			Point:     r.Time.Cursor().ID(),
+			Point:     r.Timeline.Cursor().ID(),
 		}
 		if state.Address != "" || len(r.Script.Entries) > 0 {
 			state.Source = r.Script.Print()
@@ -71,7 +71,7 @@ func (a *app) resumeSession(token string) error {
 	}
 
 	r := a.CurrentRun()
-	if p := r.Time.Find(state.Point); p != nil && p.On(r.Time.Line()) {
+	if p := r.Timeline.Find(state.Point); p != nil && p.On(r.Timeline.Line()) {
 		r.Seek(p.Step)
 	} else if p != nil {
 		r.Jump(p)
@@ -94,6 +94,6 @@ func (a *app) continueSource(state *resumeState, recording *script.Script) bool 
 
 	r := a.CurrentRun()
 	r.Seek(0) // the script may begin later
-	r.Journal.Continue(recording)
-	return r.Time.Find(state.Point) != nil
+	r.Journal.RestoreRecording(recording)
+	return r.Timeline.Find(state.Point) != nil
 }

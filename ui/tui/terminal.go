@@ -78,10 +78,10 @@ func newAdapter(s terminal.Screen, o *Options) *terminal.Adapter {
 // setASCIILayout makes the screens use only symbols that remain readable in ASCII, or all symbols again.
 func (a *app) setASCIILayout(on bool) {
 	a.env.ASCII, a.keyConfig.ASCII = on, on
-	a.canvas.SetSpelling(on)
+	a.canvas.SetASCIIOperators(on)
 	a.upToDate = false
 	if r := a.CurrentRun(); r != nil {
-		r.View.Cache.Changed()
+		r.View.Cache.Invalidate()
 	}
 }
 

@@ -14,7 +14,7 @@ import (
 )
 
 // Unkept is the error for a run or for progress that could not be saved in its usual place.
-type Unkept = session.Unkept
+type Unkept = session.SaveError
 
 // Left is the error of Run and Talk when some runs could not be recorded in their usual place.
 type Left struct {
@@ -36,7 +36,7 @@ func (l *Left) Unwrap() error { return l.By }
 
 // Lost reports whether part of a run could not be saved anywhere.
 func (l *Left) Lost() bool {
-	return slices.ContainsFunc(l.Runs, func(u *Unkept) bool { return !u.Whole })
+	return slices.ContainsFunc(l.Runs, func(u *Unkept) bool { return !u.IsComplete })
 }
 
 // wrapUnsaved returns err, wrapped in a Left if there are unsaved runs.
@@ -61,7 +61,7 @@ func (a *app) FinishRun(r *runview.Run) {
 
 // noteUnsavedEdits preserves the unsaved edits of a run that is being closed, and tells the user where they are.
 func (a *app) noteUnsavedEdits(r *runview.Run) {
-	hasRecordingFailed := r.Journal.Wrong != nil // Finish reports that
+	hasRecordingFailed := r.Journal.WriteErr != nil // Finish reports that
 	if !r.HasUnsavedEdits() || a.options.inBrowser() || hasRecordingFailed {
 		return
 	}
@@ -122,7 +122,7 @@ func rescueEdits(r *runview.Run) (path string, err error) {
 	snapshot, err := r.Journal.Snapshot()
 	if err != nil {
 		// The recording is second best: unlike a snapshot, it lacks the part of the script that is not yet played.
-		return userdata.Rescue(r.Journal.Whole())
+		return userdata.Rescue(r.Journal.CompleteText())
 	}
 	return userdata.Rescue(snapshot.Print())
 }
@@ -131,18 +131,18 @@ func rescueEdits(r *runview.Run) (path string, err error) {
 func (a *app) takeStorageNews() string {
 	if a.unsavedReported < len(a.unsaved) {
 		a.unsavedReported++
-		return narrate.Capital(a.unsaved[a.unsavedReported-1].Error()) + "."
+		return narrate.Capitalize(a.unsaved[a.unsavedReported-1].Error()) + "."
 	}
 	if news := a.editNews; news != "" {
 		a.editNews = ""
 		return strings.TrimSpace(a.Status() + " " + news) // the status may name the change that has ended the run
 	}
 	if r := a.CurrentRun(); r != nil {
-		news := r.Journal.News()
-		if news != "" && r.Journal.Wrong != nil {
+		news := r.Journal.TakeSaveNotice()
+		if news != "" && r.Journal.WriteErr != nil {
 			news += " {record} saves a copy elsewhere."
 		}
-		return cmp.Or(news, r.Lesson.Progress.News())
+		return cmp.Or(news, r.Lesson.Progress.TakeSaveNotice())
 	}
 	return ""
 }

@@ -39,7 +39,7 @@ func (a *app) update(msg tea.Msg) tea.Cmd {
 		}
 		a.upToDate = false
 		if r := a.CurrentRun(); r != nil {
-			r.View.Cache.Changed()
+			r.View.Cache.Invalidate()
 		}
 		return a.lecture.WatchAudience()
 	case tea.KeyPressMsg, tea.MouseClickMsg, tea.MouseWheelMsg, tea.PasteMsg:
@@ -339,7 +339,7 @@ func (a *app) handleClick(at tea.Mouse) tea.Cmd {
 		a.Redraw()
 	}
 	a.onDrag = nil
-	target := a.canvas.At(at.X, at.Y)
+	target := a.canvas.TargetAt(at.X, at.Y)
 	button, _ := target.(keymap.Button)
 	switch left := at.Button == tea.MouseLeft; {
 	case !left && (a.HasDialog() || at.Button != tea.MouseRight), a.swallowEnter(string(button)):
@@ -389,7 +389,7 @@ func (a *app) publishRun() {
 // reachabilityMsg is the result of the search that checkGoalReachable started for a run.
 type reachabilityMsg struct {
 	run   *session.Session
-	found session.Coached
+	found session.GoalSearchResult
 }
 
 // checkGoalReachable returns the background search for whether an exercise can still be solved, or nil.

@@ -139,12 +139,12 @@ func hasUncertainWidth(text string) bool {
 
 // cssColours formats a theme for Frame.Colours.
 func cssColours(t *canvas.Theme) string {
-	out, tints := hexColour(t.Ground()), ""
+	out, tints := hexColour(t.Background()), ""
 	for _, role := range canvas.Roles() {
-		out += " " + hexColour(t.Ink(role))
-		tints += " " + hexColour(t.Paper(emphasis.Tint(role)))
+		out += " " + hexColour(t.Foreground(role))
+		tints += " " + hexColour(t.StyleBackground(emphasis.Tint(role)))
 	}
-	return out + " " + hexColour(t.Paper(canvas.Plain.Shade())) + " " + hexColour(t.Ink(emphasis.Tint(canvas.Plain))) + tints
+	return out + " " + hexColour(t.StyleBackground(canvas.Plain.Shade())) + " " + hexColour(t.Foreground(emphasis.Tint(canvas.Plain))) + tints
 }
 
 func hexColour(c color.RGBA) string { return fmt.Sprintf("#%02x%02x%02x", c.R, c.G, c.B) }

@@ -85,7 +85,7 @@ func (p *Page) registerCallbacks(host js.Value) {
 		if a[0].Bool() {
 			theme = canvas.Dark()
 		}
-		p.Send(tea.BackgroundColorMsg{Color: theme.Ground()})
+		p.Send(tea.BackgroundColorMsg{Color: theme.Background()})
 		return nil
 	})
 	register("key", func(a []js.Value) any {

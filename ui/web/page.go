@@ -40,7 +40,7 @@ func (p *Page) Send(msg tea.Msg) { p.updateAndDraw(func(m *tui.Model) { p.dispat
 func (p *Page) Mouse(msg tea.MouseMsg) (used bool) {
 	changed := p.updateAndDraw(func(m *tui.Model) {
 		at := msg.Mouse()
-		used = m.Holds() || m.Canvas().At(at.X, at.Y) != nil
+		used = m.Holds() || m.Canvas().TargetAt(at.X, at.Y) != nil
 		p.dispatchMsg(msg)
 		used = used || m.Holds()
 	})

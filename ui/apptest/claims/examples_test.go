@@ -115,14 +115,14 @@ func TestLostMessagesHaveTheNamesOfTheirSystem(t *testing.T) {
 		{"quorum", "call c1 get lunch via dev3; deliver c1>dev3; drop dev3>dev1", "The network loses get lunch"},
 		{"etcd", "fire S1 election; drop S1>S2", "The network loses Msg"},
 	} {
-		s, err := session.Play(row.system, "", 1, presets.Protocols())
+		s, err := session.OpenFreePlay(row.system, "", 1, presets.Protocols())
 		if err != nil {
 			t.Fatal(err)
 		}
 		for step := range strings.SplitSeq(row.steps, "; ") {
 			s.Take(enginetest.Choice(t, step))
 		}
-		if got := narrate.Tell(s.Time.Cursor()).Did; !strings.HasPrefix(got, row.want) {
+		if got := narrate.Tell(s.Timeline.Cursor()).Did; !strings.HasPrefix(got, row.want) {
 			t.Errorf("%s: got %q, want %q", row.system, got, row.want)
 		}
 	}

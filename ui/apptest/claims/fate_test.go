@@ -33,9 +33,9 @@ func (s *survivors) check(f *frame) {
 	var leaders []engine.NodeID
 	for _, id := range storeNodes(f.world, "server") {
 		switch {
-		case outlook.Leads(f.step.From, id):
+		case outlook.ClaimsLeadership(f.step.From, id):
 			leaders = append(leaders, id)
-		case outlook.Leads(f.world, id) && s.prefix != "":
+		case outlook.ClaimsLeadership(f.world, id) && s.prefix != "":
 			log := strings.Join(readLog(f.world, id), " ")
 			f.check("survives", strings.HasPrefix(log, s.prefix), "%s leads with %s, want the prefix %s", id, log, s.prefix)
 		}

@@ -106,7 +106,7 @@ func faultCaption(f *frame) outlook.Consequence {
 	if c.Text == "" {
 		return c
 	}
-	f.check("shown", slices.Contains(narrate.Happened(f.at), c.Text), "plain mode lacks %q", c.Text)
+	f.check("shown", slices.Contains(narrate.DescribeForScreenReader(f.at), c.Text), "plain mode lacks %q", c.Text)
 	if m := faultCountClaim.FindStringSubmatch(c.Text); m != nil {
 		needed, _ := strconv.Atoi(m[2])
 		coming, _ := strconv.Atoi(m[3])

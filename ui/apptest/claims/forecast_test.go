@@ -81,11 +81,11 @@ func TestStoreForecastsComeTrue(t *testing.T) {
 func (g forecastGroup) play(t *testing.T, runSeed uint64, tallies map[string]*tally) {
 	rng := rand.New(rand.NewPCG(runSeed, 1))
 	settings := g.settings(rng)
-	s, err := session.Play(g.protocol, settings, runSeed, presets.Protocols())
+	s, err := session.OpenFreePlay(g.protocol, settings, runSeed, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.Lesson.Hushed, s.Sim.Clients = true, g.keys == 0
+	s.Lesson.MutesViolations, s.Sim.Clients = true, g.keys == 0
 	if runSeed%2 == 1 { // messages then outrun the failure detectors
 		s.Sim.Latency = 200 * time.Millisecond
 	}
@@ -94,7 +94,7 @@ func (g forecastGroup) play(t *testing.T, runSeed uint64, tallies map[string]*ta
 	name := fmt.Sprintf("%s --with '%s' --seed %d --latency %v", g.protocol, settings, runSeed, s.Sim.Latency)
 	g.advance(s, rng, 6+rng.IntN(30))
 	for range 1 + rng.IntN(3) {
-		if w := s.Time.Cursor().State(); w.InFlight() > 0 && rng.IntN(3) == 0 {
+		if w := s.Timeline.Cursor().State(); w.InFlight() > 0 && rng.IntN(3) == 0 {
 			delivery := pick(rng, w.Flight()...).Choice(engine.DeliverMsg)
 			caption := explain.DescribeDelay(w, s.Sim.Instructions().Delayed, delivery)
 			if s.Delay(delivery) == nil {
@@ -102,9 +102,9 @@ func (g forecastGroup) play(t *testing.T, runSeed uint64, tallies map[string]*ta
 			}
 		}
 
-		fault := drawFault(rng, s.Time.Cursor().State())
+		fault := drawFault(rng, s.Timeline.Cursor().State())
 		s.Inject(fault)
-		if s.Time.Cursor().Choice.Verb != fault.Verb {
+		if s.Timeline.Cursor().Choice.Verb != fault.Verb {
 			continue
 		}
 
@@ -116,7 +116,7 @@ func (g forecastGroup) play(t *testing.T, runSeed uint64, tallies map[string]*ta
 // advance lets about half a second pass, so many times. If the group has keys, it makes requests meanwhile.
 func (g forecastGroup) advance(s *session.Session, rng *rand.Rand, times int) {
 	for range times {
-		w := s.Time.Cursor().State()
+		w := s.Timeline.Cursor().State()
 		if g.keys > 0 && rng.IntN(3) == 0 {
 			call := g.drawRequest(rng, w)
 			if _, via := call.SplitVia(); w.Legal(call) == nil && w.Connected(call.From, via) {
@@ -183,7 +183,7 @@ type forecast struct {
 }
 
 func newForecast(t *testing.T, s *session.Session, name string, tallies map[string]*tally) *forecast {
-	at := s.Time.Cursor()
+	at := s.Timeline.Cursor()
 	fork := s.Sim.Fork(at)
 	fork.Instructions = s.Sim.Instructions() // with a delay that no step has recorded yet
 	return &forecast{

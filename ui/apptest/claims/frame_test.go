@@ -63,7 +63,7 @@ func (f *frame) caption() []string {
 // status returns the protocol's items of the status line.
 func (f *frame) status() (items []string) {
 	for _, s := range f.world.Status() {
-		items = append(items, narrate.OnScreenIn(f.world, s.Text))
+		items = append(items, narrate.WithDisplayNamesIn(f.world, s.Text))
 	}
 	return items
 }

@@ -28,7 +28,7 @@ var (
 func checkStory(f *frame) explain.Story {
 	moment, _ := explain.MomentAt(f.at)
 	story := moment.Story(f.at)
-	own := moment.ForInjector()
+	own := moment.AsOwnFault()
 	preview, _ := narrate.Consequence(f.step.From, f.world, f.step.Choice, "")
 
 	sys := f.world.System()
@@ -41,7 +41,7 @@ func checkStory(f *frame) explain.Story {
 	for sentence := range strings.SplitSeq(strings.TrimSuffix(story.Why, "."), ". ") {
 		f.check("the card has the rule's reason", strings.Contains(story.Caption()+story.Details, sentence), "it lacks %q", sentence)
 	}
-	if f.step.Choice.Verb == engine.CrashHost && narrate.NewViolation(f.at) >= 0 {
+	if f.step.Choice.Verb == engine.CrashHost && narrate.FindNewViolation(f.at) >= 0 {
 		opening, _, _ := strings.Cut(preview, ":")
 		warns := func(p engine.Property) bool { return strings.EqualFold(p.Broke(), opening) }
 		f.check("the preview warns", slices.ContainsFunc(sys.Properties(), warns), "preview: %s", preview)
@@ -107,7 +107,7 @@ func TestCaptionsMentionEveryChangeOfLeader(t *testing.T) {
 func checkSurprises(f *frame, seen map[string]bool) {
 	story := checkStory(f)
 	told := story.Caption()
-	if narrate.NewViolation(f.at) >= 0 { // the verdict leads, and the card has the rest
+	if narrate.FindNewViolation(f.at) >= 0 { // the verdict leads, and the card has the rest
 		told += story.Details
 	}
 

@@ -140,7 +140,7 @@ func (o *outdatedOracle) check(f *frame, read *engine.Op) {
 		}
 	}
 	check("every sentence is known", areKnown)
-	check("plain mode has the same reason", m.Kind == explain.Violation || strings.Contains(strings.Join(narrate.Happened(f.at), " "), m.Reason))
+	check("plain mode has the same reason", m.Kind == explain.Violation || strings.Contains(strings.Join(narrate.DescribeForScreenReader(f.at), " "), m.Reason))
 	if cause != "" {
 		isInHistory := strings.Contains(strings.Join(f.picture("operations").Sentences(), " "), cause)
 		check("the history has the same cause", isInHistory || isBackward || m.Kind == explain.Violation && m.ID == "NO-RESURRECT")

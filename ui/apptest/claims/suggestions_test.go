@@ -23,7 +23,7 @@ func TestSuggestionChangesOnlyIfItCannotSucceed(t *testing.T) {
 		{"the key has failed twice", "nodes=5", failedGet + failedGet + "crash dev2; crash dev3", "call c1 get dinner via dev4"},
 		{"the key has failed twice, but has a quorum", "nodes=5", failedGet + failedGet + "crash dev2", "call c1 get lunch via dev3"},
 	} {
-		s, err := session.Play("quorum", row.settings, 1, presets.Protocols())
+		s, err := session.OpenFreePlay("quorum", row.settings, 1, presets.Protocols())
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -49,11 +49,11 @@ func (f *frame) texts(net *network.Network) map[string][]string {
 	p, view := f.world.Protocol(), &network.View{At: f.at}
 	texts := map[string][]string{
 		"caption": f.caption(), "status": f.status(), "history": f.history(), "cards": net.Describe(view),
-		"log": {narrate.Choice(p, f.at.Choice), narrate.Line(p, f.at.Choice)},
+		"log": {narrate.Choice(p, f.at.Choice), narrate.FormatTypable(p, f.at.Choice)},
 	}
 	if c := f.at.Choice; c.Verb != engine.FireTimer && c.Verb != engine.Assume {
 		c.Text = ""
-		texts["commands"] = []string{narrate.Line(p, c)}
+		texts["commands"] = []string{narrate.FormatTypable(p, c)}
 	}
 	if slices.Contains([]engine.Verb{engine.CutLink, engine.HealLink, engine.PartitionHosts}, f.at.Choice.Verb) {
 		texts["faults"] = []string{narrate.Step(f.step).Lead}
@@ -98,7 +98,7 @@ func (f *frame) compareText(part, got, masked string) {
 		case want != word:
 			check("keys and values", gotWords[i] == want)
 		case sys.ID(want) != want:
-			isFallback := !slices.Contains(typedParts, part) && narrate.OnScreen(sys, gotWords[i]) == want
+			isFallback := !slices.Contains(typedParts, part) && narrate.WithDisplayNames(sys, gotWords[i]) == want
 			check("display names", gotWords[i] == want || isFallback)
 		case gotWords[i] != want:
 			check("other text", false)

@@ -24,8 +24,8 @@ func (f *frame) findStrips() (strips []region) {
 	screen := f.run.model.Canvas()
 	for y, row := range f.rows {
 		for x := range row {
-			target, isNetwork := screen.At(x, y).(network.Target)
-			if isNetwork && x > 0 && screen.At(x-1, y) == target {
+			target, isNetwork := screen.TargetAt(x, y).(network.Target)
+			if isNetwork && x > 0 && screen.TargetAt(x-1, y) == target {
 				strips[len(strips)-1].Max.X++
 			} else if isNetwork {
 				strips = append(strips, region{target, image.Rect(x, y, x+1, y+1)})

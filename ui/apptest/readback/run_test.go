@@ -54,7 +54,7 @@ func startRun(t *testing.T, seed int) *faultyRun {
 // startCluster starts a cluster as synod play does, but without automatic clients.
 func startCluster(t *testing.T, cluster string, window tea.WindowSizeMsg, seed int) *faultyRun {
 	name, overrides, _ := strings.Cut(cluster, " ")
-	session, err := session.Play(name, overrides, 0, presets.Protocols())
+	session, err := session.OpenFreePlay(name, overrides, 0, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -85,7 +85,7 @@ func startCluster(t *testing.T, cluster string, window tea.WindowSizeMsg, seed i
 	}
 }
 
-func (r *faultyRun) cursor() *timeline.Point { return r.shell.CurrentRun().Time.Cursor() }
+func (r *faultyRun) cursor() *timeline.Point { return r.shell.CurrentRun().Timeline.Cursor() }
 
 func (r *faultyRun) nextView() { r.model.Update(tea.KeyPressMsg{Code: tea.KeyTab}) }
 

@@ -94,7 +94,7 @@ func TestPreliminarySearchesKeepResult(t *testing.T) {
 func TestPartialDepthIsReportedEarly(t *testing.T) {
 	testenv.NeedLong(t, "visits over 400,000 states")
 	var early []string
-	o := explore.Options{MaxStates: 400_000, Reduce: explore.Reductions{Advisory: true, Sinks: true}, Early: func(e explore.Early) { early = append(early, modelcheck.Sofar(e)) }}
+	o := explore.Options{MaxStates: 400_000, Reduce: explore.Reductions{Advisory: true, Sinks: true}, Early: func(e explore.Early) { early = append(early, modelcheck.DescribeInterim(e)) }}
 	if _, err := explore.Search(context.Background(), startWithFaults(t, "literal-paxos", 2, 1), o); err != nil {
 		t.Fatal(err)
 	}

@@ -46,12 +46,12 @@ func Searching(p explore.Progress) string {
 	if p.Level == 0 {
 		return phrase("searching")
 	}
-	return phrase("searched", narrate.Count(p.States), strconv.Itoa(p.Depth), strconv.Itoa(int(p.Share()*100)), narrate.Count(p.Rate()))
+	return phrase("searched", narrate.FormatCount(p.States), strconv.Itoa(p.Depth), strconv.Itoa(int(p.Share()*100)), narrate.FormatCount(p.Rate()))
 }
 
 // Expanding describes the progress of a search, for use beside a Bar.
 func Expanding(p explore.Progress) string {
-	return phrase("expanding", narrate.Count(p.States), strconv.Itoa(int(p.Share()*100)), strconv.Itoa(p.Depth), narrate.Count(p.Rate()))
+	return phrase("expanding", narrate.FormatCount(p.States), strconv.Itoa(int(p.Share()*100)), strconv.Itoa(p.Depth), narrate.FormatCount(p.Rate()))
 }
 
 // barWidth is the width of a progress bar, in characters.
@@ -65,7 +65,7 @@ func Bar(share float64) string {
 
 // Walking describes the progress of a batch of random walks, runs in total.
 func Walking(p explore.WalkProgress, runs int) string {
-	return phrase("walking", narrate.Count(p.Runs), narrate.Count(runs), narrate.Count(p.Steps), narrate.Count(p.Rate()))
+	return phrase("walking", narrate.FormatCount(p.Runs), narrate.FormatCount(runs), narrate.FormatCount(p.Steps), narrate.FormatCount(p.Rate()))
 }
 
 // About describes a query: what is asked, and the context needed to word the answer.
@@ -247,7 +247,7 @@ func (a About) causeNotes(r *explore.Report, w *engine.World) (out []string) {
 
 	// The text of a violation already names the user's assumptions, so only other verdicts need this note.
 	hasViolation := r.Broken != nil
-	if assumptionNote := narrate.Resting(w); assumptionNote != "" && !hasViolation {
+	if assumptionNote := narrate.DescribeAssumptions(w); assumptionNote != "" && !hasViolation {
 		out = append(out, assumptionNote)
 	}
 	return out
@@ -296,7 +296,7 @@ func (a About) witnessNotes(r *explore.Report, w *engine.World) (out []string) {
 func (a About) modelNotes(r *explore.Report, w *engine.World) (out []string) {
 	cfg := w.System().Config()
 	if !cfg.Edition.IsCurrent() {
-		out = append(out, narrate.Capital(script.DescribeEdition(w.System()))+".")
+		out = append(out, narrate.Capitalize(script.DescribeEdition(w.System()))+".")
 	}
 
 	deliversOnce := cfg.Network == engine.Bag && cfg.Menu.Dups == 0
@@ -471,13 +471,13 @@ const minBytesPerState = 16
 
 func (a About) describeCost(r *explore.Report) string {
 	parts := []string{
-		phrase("cost", formatStateCount(r.States), narrate.Count(r.Steps), strconv.Itoa(r.Depth), narrate.Count(r.Largest)),
+		phrase("cost", formatStateCount(r.States), narrate.FormatCount(r.Steps), strconv.Itoa(r.Depth), narrate.FormatCount(r.Largest)),
 	}
 	if s := a.Took.Seconds(); s > 0 {
-		parts = append(parts, phrase("speed", fmt.Sprintf("%.2f", s), narrate.Count(int(float64(r.States)/s)), narrate.Count(int(float64(r.Steps)/s))))
+		parts = append(parts, phrase("speed", fmt.Sprintf("%.2f", s), narrate.FormatCount(int(float64(r.States)/s)), narrate.FormatCount(int(float64(r.Steps)/s))))
 	}
 	if r.States >= minStatesForBytes && a.Bytes/uint64(r.States) >= minBytesPerState {
-		parts = append(parts, phrase("memory", narrate.Count(int(a.Bytes)/r.States)))
+		parts = append(parts, phrase("memory", narrate.FormatCount(int(a.Bytes)/r.States)))
 	}
 	if r.Broken == nil && !r.Found { // a collision can hide a run, but cannot invent one
 		parts = append(parts, phrase("odds", fmt.Sprintf("%.1g", r.Collision())))
@@ -489,14 +489,14 @@ func formatStateCount(n int) string {
 	if n == 1 {
 		return phrase("one-state")
 	}
-	return phrase("many-states", narrate.Count(n))
+	return phrase("many-states", narrate.FormatCount(n))
 }
 
 func formatAllStates(n int) string {
 	if n == 1 {
 		return phrase("only-state")
 	}
-	return phrase("all-states", narrate.Count(n))
+	return phrase("all-states", narrate.FormatCount(n))
 }
 
 func formatSteps(n int) string {
@@ -519,13 +519,13 @@ func Never(ids []string, all bool) string {
 // took.
 func Meter(m *explore.Meter, runs int, timed bool) string {
 	if !timed {
-		return phrase("reached", m.Property.Name, narrate.Count(len(m.Ticks)), narrate.Count(runs))
+		return phrase("reached", m.Property.Name, narrate.FormatCount(len(m.Ticks)), narrate.FormatCount(runs))
 	}
 	median, _ := m.Median()
-	return phrase("meter", m.Property.Name, narrate.Count(len(m.Ticks)), narrate.Count(runs), narrate.Count(median), narrate.Count(m.Ticks[len(m.Ticks)-1]))
+	return phrase("meter", m.Property.Name, narrate.FormatCount(len(m.Ticks)), narrate.FormatCount(runs), narrate.FormatCount(median), narrate.FormatCount(m.Ticks[len(m.Ticks)-1]))
 }
 
 // Reading describes the median and maximum of a gauge at the ends of random runs.
 func Reading(r *explore.Reading) string {
-	return phrase("reading", r.Gauge.Name, narrate.Count(r.Median()), narrate.Count(r.Most()))
+	return phrase("reading", r.Gauge.Name, narrate.FormatCount(r.Median()), narrate.FormatCount(r.Most()))
 }

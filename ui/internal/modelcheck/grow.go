@@ -419,7 +419,7 @@ func (s modelSizes) addToAnswer(answer Answer, r *explore.Report, isAboutAll boo
 
 	switch {
 	case !r.Exhausted:
-		answer.Short = phrase("undecided-at-size", s.reportedSize, narrate.Count(r.States))
+		answer.Short = phrase("undecided-at-size", s.reportedSize, narrate.FormatCount(r.States))
 	case isAboutAll:
 		answer.Short = phrase("all-hold-at-size", formatAllStates(r.States), s.reportedSize)
 	default:

@@ -79,7 +79,7 @@ func (a About) livenessAnswer(r *explore.Report, w *engine.World) Answer {
 	add(r.Course.Hasty && a.Fair != nil && !a.Fair.Hasty, phrase("starved"))
 	add(r.Longer, phrase("by-chance"))
 	add(len(answer.Against) > 0, phrase("stuck", strings.Join(answer.Against, "; ")))
-	add(w.Resting() != "", narrate.Resting(w))
+	add(w.Resting() != "", narrate.DescribeAssumptions(w))
 	answer.More = slices.Concat(answer.More, a.undecidedNotes(r, w), a.startNotes(r, w))
 	return answer
 }

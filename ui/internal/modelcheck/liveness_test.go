@@ -31,8 +31,8 @@ func TestHangsOnForLiveness(t *testing.T) {
 		if err != nil || !r.Course.Holds {
 			t.Fatalf("%s: got report %+v and error %v, want liveness to hold", row.name, r, err)
 		}
-		if h := c.HangsOn(context.Background()); h.Say(c.About) != row.want {
-			t.Errorf("%s: got %q, want %q", row.name, h.Say(c.About), row.want)
+		if h := c.AnalyzeSensitivity(context.Background()); h.Describe(c.About) != row.want {
+			t.Errorf("%s: got %q, want %q", row.name, h.Describe(c.About), row.want)
 		}
 	}
 }

@@ -11,9 +11,9 @@ import (
 	"synod/engine/explore"
 )
 
-// Hanging is the result of a sensitivity analysis: which single relaxation of the bounds changes
+// Sensitivity is the result of a sensitivity analysis: which single relaxation of the bounds changes
 // the answer to a query.
-type Hanging struct {
+type Sensitivity struct {
 	On    []*Other // each of these changes the answer
 	Still []Change // none of these does
 	Open  []Change // these searches were cut short
@@ -22,18 +22,18 @@ type Hanging struct {
 	untested bool // the original answer was vacuous
 }
 
-// HangsOn repeats a query that found no run, relaxing one assumption at a time, the least obvious
+// AnalyzeSensitivity repeats a query that found no run, relaxing one assumption at a time, the least obvious
 // first. It raises the state limit until some change makes a difference. It stops when ctx is done, or when its
 // searches have together used up Options.Budget, if that is set.
-func (c *Case) HangsOn(ctx context.Context) Hanging {
+func (c *Case) AnalyzeSensitivity(ctx context.Context) Sensitivity {
 	h := sensitivityCheck{searchSeries: c.newSeries(), quick: map[string]*Other{}}
 	h.untested = c.Untested
 	if c.Report != nil && (c.Report.Refuted() || holdsTrivially(c.Report)) {
-		return h.Hanging
+		return h.Sensitivity
 	}
 	if c.About.Fair != nil {
 		h.tryChanges(ctx, c.weakerFairness(), searchMode{maxStates: maxStateLimit})
-		return h.Hanging
+		return h.Sensitivity
 	}
 	first, rest := c.hiddenAssumptions(), c.largerBounds()
 	h.tryQuickly(ctx, slices.Concat(first, rest), quickStateLimit)
@@ -43,7 +43,7 @@ func (c *Case) HangsOn(ctx context.Context) Hanging {
 	slices.Reverse(h.Open) // the last ones had the fewest states
 	h.tryQuickly(ctx, h.Open, maxStateLimit)
 	h.retryOpen(ctx, len(h.quick) == 0)
-	return h.Hanging
+	return h.Sensitivity
 }
 
 // tryChanges searches with each change and files the results.
@@ -60,10 +60,10 @@ func (sc *sensitivityCheck) retryOpen(ctx context.Context, staged bool) {
 	}
 }
 
-// sensitivityCheck holds the working state of HangsOn.
+// sensitivityCheck holds the working state of AnalyzeSensitivity.
 type sensitivityCheck struct {
 	*searchSeries
-	Hanging
+	Sensitivity
 	quick map[string]*Other // runs found by tryQuickly, by Change.What; they may not be the shortest
 }
 
@@ -278,8 +278,8 @@ func describeRaised(n int, word string) string {
 	return formatBudget(n, word)
 }
 
-// Say describes which changes affect the answer. It returns "" if none were tried.
-func (h *Hanging) Say(about About) string {
+// Describe describes which changes affect the answer. It returns "" if none were tried.
+func (h *Sensitivity) Describe(about About) string {
 	isHasty := func(ch Change) bool { return ch.hastyTimers }
 	rest := *h
 	rest.On = slices.DeleteFunc(slices.Clone(h.On), func(o *Other) bool { return o.hastyTimers })
@@ -296,8 +296,8 @@ func (h *Hanging) Say(about About) string {
 	return strings.TrimSpace(timers + " " + rest.describeBounds(about))
 }
 
-// describeBounds is Say for the changes to the fault model.
-func (h *Hanging) describeBounds(about About) string {
+// describeBounds is Describe for the changes to the fault model.
+func (h *Sensitivity) describeBounds(about About) string {
 	yes, no := "YES", "no"
 	if about.Node != "" || about.Fair != nil { // here a run refutes the question
 		yes, no = "NO", "yes"

@@ -75,7 +75,7 @@ func TestHangsOnFindsDecisiveChange(t *testing.T) {
 		if !row.long {
 			c.Options.MaxStates = 2_000
 		}
-		h := c.HangsOn(context.Background())
+		h := c.AnalyzeSensitivity(context.Background())
 		var got []string
 		for _, o := range h.On {
 			got = append(got, fmt.Sprint(o.What, " ", o.Steps()))
@@ -91,7 +91,7 @@ func TestHangsOnFindsDecisiveChange(t *testing.T) {
 			}
 		}
 		if !strings.Contains(strings.Join(got, "; "), row.want) {
-			t.Errorf("%s %s: %q, want %s; %s", row.name, row.with, got, row.want, h.Say(c.About))
+			t.Errorf("%s %s: %q, want %s; %s", row.name, row.with, got, row.want, h.Describe(c.About))
 		}
 	}
 }

@@ -217,7 +217,7 @@ func (s *Smaller) Say(about About, flags func([]Flag) string) (out []string) {
 		if c := o.Report.Course; c != nil {
 			answer = map[bool]string{true: "Yes", false: "NO"}[c.Holds]
 		}
-		rows[i] = [3]string{answer + "  " + o.What, narrate.Count(o.Report.States), flags(o.Flags)}
+		rows[i] = [3]string{answer + "  " + o.What, narrate.FormatCount(o.Report.States), flags(o.Flags)}
 		wide[0], wide[1] = max(wide[0], len(rows[i][0])), max(wide[1], len(rows[i][1]))
 	}
 	out = append(out, phrase("decided-less"))

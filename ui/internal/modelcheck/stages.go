@@ -8,8 +8,8 @@ import (
 	"synod/engine/explore"
 )
 
-// Sofar describes an interim result of a search that is still running.
-func Sofar(e explore.Early) string {
+// DescribeInterim describes an interim result of a search that is still running.
+func DescribeInterim(e explore.Early) string {
 	if e.Found() {
 		return phrase("early-yes", formatSteps(len(e.Report.Trace)))
 	}

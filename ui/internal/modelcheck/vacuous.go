@@ -39,7 +39,7 @@ func Untested(sys *engine.System, r *explore.Report) string {
 func (a About) vacuousVerdict(r *explore.Report, w *engine.World, bounds string) string {
 	name, in := phrase("any-property"), formatStateCount(r.States)
 	if r.States > 1 {
-		in = phrase("any-of", narrate.Count(r.States))
+		in = phrase("any-of", narrate.FormatCount(r.States))
 	}
 	if a.Property != nil {
 		name = a.Property.Name

@@ -28,43 +28,45 @@ type Account struct {
 
 // Event is an outcome of a step that gets a line of its own.
 type Event struct {
-	Kind   EventKind
-	Mark   string        // the symbol before it, such as ★; may be empty
-	Name   string        // the name of the violated property, if any
-	Breach string        // the name of the anomaly, such as "a stale read"; may be empty
-	Text   string        // without mark and name: "chosen: pear in 1.P1"
-	Node   engine.NodeID // where it happened; empty if at no single node
+	Kind    EventKind
+	Mark    string        // the symbol before it, such as ★; may be empty
+	Name    string        // the name of the violated property, if any
+	Anomaly string        // the name of the anomaly, such as "a stale read"; may be empty
+	Text    string        // without mark and name: "chosen: pear in 1.P1"
+	Node    engine.NodeID // where it happened; empty if at no single node
 	// IsAside marks the violation of a lemma, or of a property that the configuration does not promise.
 	IsAside bool
 	// IsDecision marks a milestone that decides a value.
 	IsDecision bool
 }
 
-// Broke returns a short label for a violation, or "" if e is not one.
-func (e *Event) Broke() string {
+// ViolationLabel returns a short label for a violation, or "" if e is not one.
+func (e *Event) ViolationLabel() string {
 	switch {
 	case e.Kind != Violated:
 		return ""
-	case e.Breach != "":
-		return e.Breach
+	case e.Anomaly != "":
+		return e.Anomaly
 	}
 	return "violates: " + e.Name
 }
 
 // isLocalMilestone reports whether e is a milestone of a single node, such as a learner learning a value. A milestone
 // that decides a value for the whole cluster, such as a commit, does not count.
-func (e *Event) isLocalMilestone() bool { return e.Kind == Concluded && e.Node != "" && !e.IsDecision }
+func (e *Event) isLocalMilestone() bool {
+	return e.Kind == MilestoneReached && e.Node != "" && !e.IsDecision
+}
 
 // EventKind classifies an Event.
 type EventKind uint8
 
 // The kinds of events, in the order in which an Account lists them.
 const (
-	Concluded EventKind = iota // a milestone, such as a decision
-	Forgotten                  // state lost in a crash, unless a protocol rule describes it
-	Answered                   // a client operation ended, possibly with an unknown outcome
-	Violated                   // an invariant was violated
-	Blocked                    // progress is blocked from now on
+	MilestoneReached EventKind = iota // a milestone, such as a decision
+	StateLost                         // state lost in a crash, unless a protocol rule describes it
+	Answered                          // a client operation ended, possibly with an unknown outcome
+	Violated                          // an invariant was violated
+	Blocked                           // progress is blocked from now on
 )
 
 // String returns the name of the kind in exported documents.
@@ -74,23 +76,23 @@ func (k EventKind) String() string {
 
 // String returns the event as one line: "★ chosen: pear in 1.P1", "✗ agreement: pear is chosen, and
 // fig".
-func (e Event) String() string { return strings.TrimPrefix(e.Mark+" "+e.Words(), " ") }
+func (e Event) String() string { return strings.TrimPrefix(e.Mark+" "+e.Unmarked(), " ") }
 
-// Words returns the line of String without the mark.
-func (e Event) Words() string {
+// Unmarked returns the line of String without the mark.
+func (e Event) Unmarked() string {
 	if e.Name == "" {
 		return e.Text
 	}
-	return e.What() + ": " + e.Text
+	return e.AnomalyName() + ": " + e.Text
 }
 
-// What returns the name of the anomaly, or else of the violated property: "a stale read",
+// AnomalyName returns the name of the anomaly, or else of the violated property: "a stale read",
 // "agreement".
-func (e Event) What() string { return cmp.Or(e.Breach, e.Name) }
+func (e Event) AnomalyName() string { return cmp.Or(e.Anomaly, e.Name) }
 
-// Climax reports whether the step that led to at decided a value or violated a promised invariant. The violation of a
+// IsDecisionOrViolation reports whether the step that led to at decided a value or violated a promised invariant. The violation of a
 // lemma, or of a property that the configuration does not promise, is only an aside and does not count.
-func Climax(at *timeline.Point) bool {
+func IsDecisionOrViolation(at *timeline.Point) bool {
 	outcomes := Tell(at).Events
 	return slices.ContainsFunc(outcomes, func(e Event) bool {
 		violatesPromise := e.Kind == Violated && !e.IsAside
@@ -110,10 +112,10 @@ func IsNotable(at *timeline.Point) bool {
 	return false
 }
 
-// BesideWhy returns the events to show along with Why. It omits lost state, which Why already
+// EventsBesideReason returns the events to show along with Why. It omits lost state, which Why already
 // describes.
-func (a *Account) BesideWhy() []Event {
-	return slices.DeleteFunc(slices.Clone(a.Events), func(e Event) bool { return e.Kind == Forgotten })
+func (a *Account) EventsBesideReason() []Event {
+	return slices.DeleteFunc(slices.Clone(a.Events), func(e Event) bool { return e.Kind == StateLost })
 }
 
 // Tell describes the step that led to at: a sentence on what the node did, and the events that resulted, such as
@@ -131,10 +133,10 @@ func Tell(at *timeline.Point) Account {
 	a := Account{Sentence: n.buildSentence(step), Step: step}
 
 	for _, m := range Milestones(step) {
-		a.addEvent(Event{Kind: Concluded, Mark: m.Glyph, Text: m.Text, Node: m.Fact.Node, IsDecision: m.isDecision(after.System())})
+		a.addEvent(Event{Kind: MilestoneReached, Mark: m.Glyph, Text: m.Text, Node: m.Fact.Node, IsDecision: m.isDecision(after.System())})
 	}
 	if lostInCrash := n.lost; lostInCrash != "" {
-		a.addEvent(Event{Kind: Forgotten, Mark: "▼", Text: OnScreenIn(after, lostInCrash)})
+		a.addEvent(Event{Kind: StateLost, Mark: "▼", Text: WithDisplayNamesIn(after, lostInCrash)})
 	}
 	for _, op := range endedOps(before, after) {
 		a.addEvent(Event{Kind: Answered, Mark: "→", Text: describeOutcome(after, op), Node: op.Client})
@@ -154,8 +156,8 @@ func Tell(at *timeline.Point) Account {
 
 func (a *Account) addEvent(e Event) { a.Events = append(a.Events, e) }
 
-// Happened returns the account of the step that led to at as plain sentences, for screen readers.
-func Happened(at *timeline.Point) (sentences []string) {
+// DescribeForScreenReader returns the account of the step that led to at as plain sentences, for screen readers.
+func DescribeForScreenReader(at *timeline.Point) (sentences []string) {
 	account := Tell(at)
 	if account.Step == nil {
 		return []string{"The start of the run."}
@@ -171,13 +173,13 @@ func Happened(at *timeline.Point) (sentences []string) {
 
 	for _, e := range account.Events {
 		switch e.Kind {
-		case Concluded:
+		case MilestoneReached:
 			if !e.isLocalMilestone() { // the first sentence already states what the node itself concluded
 				sentences = append(sentences, "Observer: "+e.Text+".")
 			}
 		case Violated:
-			if e.Breach != "" { // the name of the anomaly, such as "a stale read"
-				sentences = append(sentences, "There is "+e.Breach+": "+e.Text+".")
+			if e.Anomaly != "" { // the name of the anomaly, such as "a stale read"
+				sentences = append(sentences, "There is "+e.Anomaly+": "+e.Text+".")
 			} else {
 				sentences = append(sentences, "Violated: "+e.Name+": "+e.Text+".")
 			}

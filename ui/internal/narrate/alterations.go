@@ -8,9 +8,9 @@ import (
 	"synod/engine"
 )
 
-// Alterations names the rules of a system that are switched off, mutated or uncorrected, as in "rule off:
+// DescribeAlterations names the rules of a system that are switched off, mutated or uncorrected, as in "rule off:
 // persist-promise". It returns "" if the protocol runs as published.
-func Alterations(sys *engine.System) string {
+func DescribeAlterations(sys *engine.System) string {
 	cfg := sys.Config()
 	var parts, mutated []string
 	switch len(cfg.Off) {

@@ -15,10 +15,10 @@ var phrasesText string
 
 var phrases = engine.MustRules(phrasesText)
 
-// Say returns the phrase id from words.txt, with its arguments filled in.
-func Say(id string, args ...string) string { return phrases.Say(id, args...) }
+// Phrase returns the phrase id from words.txt, with its arguments filled in.
+func Phrase(id string, args ...string) string { return phrases.Say(id, args...) }
 
-// fillPhrase is like Say for a phrase that also mentions {node}.
+// fillPhrase is like Phrase for a phrase that also mentions {node}.
 func fillPhrase(id string, node engine.NodeID, args ...string) string {
 	return engine.Why{Node: node, Args: args}.Fill(phrases.Find(id).Did)
 }
@@ -128,11 +128,11 @@ func (nr *narrator) describeCrash(s *engine.Step) {
 	if c.Kind != "" && c.Kind != engine.Volatile {
 		nr.addPhrase("crash-loses-more", c.From, c.Kind, lossHelp(sys, nodes, c.Kind))
 		if lost := formatLostFields(s, nodes, true); lost != "" {
-			nr.lost = Say("lost-more", c.Kind, lost)
+			nr.lost = Phrase("lost-more", c.Kind, lost)
 		}
 	} else if lost := formatLostFields(s, nodes, false); lost != "" {
 		nr.addPhrase("crash-loses", c.From, lost)
-		nr.lost = Say("lost", lost)
+		nr.lost = Phrase("lost", lost)
 	} else {
 		nr.addPhrase("crash-loses-nothing", c.From)
 	}
@@ -215,7 +215,7 @@ func formatPartition(sys *engine.System, c engine.Choice) string {
 	if len(rest) > 0 {
 		parts = append(parts, prose.Join(rest, " "))
 	}
-	return OnScreen(sys, strings.Join(parts, " | "))
+	return WithDisplayNames(sys, strings.Join(parts, " | "))
 }
 
 func lossHelp(sys *engine.System, nodes []engine.NodeID, id string) string {
@@ -234,7 +234,7 @@ func formatDurableFields(w *engine.World, nodes []engine.NodeID) string {
 	var kept []engine.Field
 	for _, n := range nodes {
 		for _, f := range w.Node(n).Fields() {
-			if f.Durable && Empty(f.Text) != emptyMark {
+			if f.Durable && DashIfEmpty(f.Text) != emptyMark {
 				kept = append(kept, f)
 			}
 		}
@@ -270,7 +270,7 @@ func formatLostFields(s *engine.Step, nodes []engine.NodeID, disk bool) string {
 		after := s.After(n).Fields()
 		for _, f := range s.From.Node(n).Fields() {
 			now, _ := fieldText(after, f.ID)
-			if (disk || !f.Durable) && Empty(f.Text) != emptyMark && now != f.Text {
+			if (disk || !f.Durable) && DashIfEmpty(f.Text) != emptyMark && now != f.Text {
 				lost = append(lost, f)
 			}
 		}

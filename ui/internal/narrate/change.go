@@ -53,9 +53,9 @@ func omitSharedItems(before, after string) (was, is string) {
 
 	switch {
 	case len(old) == 0:
-		return "", Say("field-gains", strings.Join(now, separator))
+		return "", Phrase("field-gains", strings.Join(now, separator))
 	case len(now) == 0:
-		return "", Say("field-loses", strings.Join(old, separator))
+		return "", Phrase("field-loses", strings.Join(old, separator))
 	}
 
 	opening, closing := slices.Repeat([]string{"…"}, min(start, 1)), slices.Repeat([]string{"…"}, min(end, 1))

@@ -14,10 +14,10 @@ import (
 
 // Side is one of two compared runs, from its start to its current step.
 type Side struct {
-	Line []*timeline.Point
-	Call func(value string) string // returns a value's protocol-independent display name
-	Asks string                    // the scenario's own question at this step; may be empty
-	Says string                    // the answer to Asks
+	Line      []*timeline.Point
+	NameValue func(value string) string // returns a value's protocol-independent display name
+	Question  string                    // the scenario's own question at this step; may be empty
+	Answer    string                    // the answer to Question
 }
 
 // Answer is one run's answer to the question of a Comparison.
@@ -42,7 +42,7 @@ func Compare(sides [2]Side) Comparison {
 			continue
 		}
 		for i := range sides {
-			c.Answers[i].Why = OnScreenIn(sides[i].world(), c.Answers[i].Why)
+			c.Answers[i].Why = WithDisplayNamesIn(sides[i].world(), c.Answers[i].Why)
 		}
 		return c
 	}
@@ -51,17 +51,17 @@ func Compare(sides [2]Side) Comparison {
 
 // compareScripted compares the answers to a question that both scenarios ask.
 func compareScripted(sides [2]Side) (c Comparison, differ bool) {
-	if sides[0].Asks == "" || sides[0].Asks != sides[1].Asks {
+	if sides[0].Question == "" || sides[0].Question != sides[1].Question {
 		return c, false
 	}
-	c.Question = sides[0].Asks
+	c.Question = sides[0].Question
 	for i := range sides {
-		words := strings.Fields(sides[i].Call(sides[i].Says))
+		words := strings.Fields(sides[i].NameValue(sides[i].Answer))
 		if len(words) == 0 {
 			return c, false
 		}
-		if op := sides[i].lastOperationReturning(sides[i].Says); op != nil {
-			c.Answers[i] = Answer{Gist{Kind: Answers, Word: strings.Join(words, ", "), Node: op.Client}, sides[i].explainResponse(op)}
+		if op := sides[i].lastOperationReturning(sides[i].Answer); op != nil {
+			c.Answers[i] = Answer{Gist{Kind: GistResponse, Word: strings.Join(words, ", "), Node: op.Client}, sides[i].explainResponse(op)}
 			continue
 		}
 		word := words[len(words)-1]
@@ -75,7 +75,7 @@ func compareScripted(sides [2]Side) (c Comparison, differ bool) {
 // lastOperationReturning returns the latest operation whose response is value, or nil.
 func (s *Side) lastOperationReturning(value string) *engine.Op {
 	for _, op := range slices.Backward(s.world().History().Ops()) {
-		if Told(op) == value {
+		if ShortResponse(op) == value {
 			return op
 		}
 	}
@@ -122,12 +122,12 @@ func violationAnswer(at *timeline.Point) Answer {
 	// Reuse the summary of the violating step, with the answer as its headline word.
 	account := Tell(at)
 	summary := account.Gist(at)
-	summary.Word = Breach.Mark() + " yes"
+	summary.Word = GistViolation.Mark() + " yes"
 
 	for _, e := range account.Events {
 		breaksGuarantee := e.Kind == Violated && !e.IsAside // an aside is a lemma, or was never promised
 		if breaksGuarantee {
-			return Answer{Gist: summary, Why: Clean(e.Words())}
+			return Answer{Gist: summary, Why: Clean(e.Unmarked())}
 		}
 	}
 	return Answer{Gist: summary, Why: Clean(summary.Text)}
@@ -156,13 +156,13 @@ func compareResponses(sides [2]Side) (c Comparison, differ bool) {
 		}
 		pair := [2]*engine.Op{op, others[i]}
 		others[i] = nil
-		if (Told(pair[0]) == "") == (Told(pair[1]) == "") || (differ && about > last) {
+		if (ShortResponse(pair[0]) == "") == (ShortResponse(pair[1]) == "") || (differ && about > last) {
 			continue
 		}
 		last, differ = about, true
 		c.Question = "Has the request for " + Clean(about) + " been answered?"
 		for k, o := range pair {
-			c.Answers[k] = Answer{Gist{Kind: Answers, Word: yesNo(Told(o) != ""), Node: o.Client}, sides[k].explainResponse(o)}
+			c.Answers[k] = Answer{Gist{Kind: GistResponse, Word: yesNo(ShortResponse(o) != ""), Node: o.Client}, sides[k].explainResponse(o)}
 		}
 	}
 	return c, differ
@@ -184,7 +184,7 @@ func (s *Side) explainResponse(op *engine.Op) string {
 		}
 	}
 	if why := s.world().Stuck(); len(why) > 0 {
-		return Clean(Capital(why[0]) + ".")
+		return Clean(Capitalize(why[0]) + ".")
 	}
 	return "So far: " + Tell(s.cursor()).Did
 }
@@ -242,11 +242,11 @@ func describeDecision(w *engine.World, value string, m Milestone) string {
 	if predicate == "" { // such as "S1 commits index 1: milk"
 		return m.Text
 	}
-	predicate = OnScreenIn(w, fillFact(w.Protocol(), predicate, m.Fact))
+	predicate = WithDisplayNamesIn(w, fillFact(w.Protocol(), predicate, m.Fact))
 	return value + " is " + strings.TrimPrefix(predicate, m.Glyph+" ") + "."
 }
 
-// EmptyValue is what Side.Call returns for an entry without a value.
+// EmptyValue is what Side.NameValue returns for an entry without a value.
 const EmptyValue = "empty"
 
 // decidedValues returns the values that the run has decided, by display name. Each has an answer for the comparison
@@ -266,14 +266,14 @@ func (s *Side) decidedValues() map[string]Answer {
 // displayName returns the name under which a comparison shows a value.
 func (s *Side) displayName(value string) string {
 	inProtocolNotation := s.world().System().Protocol().Named(value)
-	toCommonName := s.Call // gives a value the same name in both runs, even if their protocols differ
+	toCommonName := s.NameValue // gives a value the same name in both runs, even if their protocols differ
 	return toCommonName(inProtocolNotation)
 }
 
 // gistOfDecision returns the summary (gist) by which a comparison highlights a decision, such as "chosen: pear in
 // 1.P1". The summary names no node, because a decision holds for the whole cluster.
 func gistOfDecision(w *engine.World, decision Milestone) Gist {
-	const kind = Settles // a value is decided
+	const kind = GistDecision // a value is decided
 	gist := milestoneGist(w.System(), kind, decision)
 	gist.Node = ""
 	return gist
@@ -305,10 +305,10 @@ func (s *Side) holdersOf(value string) (who []string, first Gist) {
 			continue
 		}
 		for _, cell := range st.Cells(w.Node(n.ID)) {
-			if carries(s.Call(p.Named(Cell(st, cell))), value) && !cell.Gone {
+			if carries(s.NameValue(p.Named(Cell(st, cell))), value) && !cell.Gone {
 				who = append(who, p.NodeName(n.ID))
 				if first.Key == "" {
-					first = Gist{Kind: Settles}.withCell(st, cell)
+					first = Gist{Kind: GistDecision}.withCell(st, cell)
 				}
 				break
 			}
@@ -356,7 +356,7 @@ func compareLeaderLogs(sides [2]Side) (c Comparison, differ bool) {
 	}
 	for _, key := range slices.Sorted(maps.Keys(held[0])) {
 		a, b := held[0][key], held[1][key]
-		one, two := sides[0].Call(a.Word), sides[1].Call(b.Word)
+		one, two := sides[0].NameValue(a.Word), sides[1].NameValue(b.Word)
 		if b.Word == "" || carries(one, two) || carries(two, one) || one == EmptyValue || two == EmptyValue {
 			continue
 		}
@@ -394,7 +394,7 @@ func (s *Side) leaderCells() map[string]Gist {
 	for _, id := range w.System().NodesOn(w.System().HostOf(leader)) {
 		if st := w.System().Role(id).Strip; st != nil && st.Cells != nil {
 			for _, cell := range st.Cells(w.Node(id)) {
-				all[cell.Key] = Gist{Kind: Writes, Node: leader}.withCell(st, cell)
+				all[cell.Key] = Gist{Kind: GistWrite, Node: leader}.withCell(st, cell)
 			}
 		}
 	}
@@ -414,7 +414,7 @@ func compareMessageCounts(sides [2]Side) (c Comparison, differ bool) {
 				n[i] += len(p.Explain().Sent)
 			}
 		}
-		c.Answers[i].Word, c.Answers[i].Why = strconv.Itoa(n[i]), "Messages sent in "+Steps(len(sides[i].Line)-1)+"."
+		c.Answers[i].Word, c.Answers[i].Why = strconv.Itoa(n[i]), "Messages sent in "+FormatSteps(len(sides[i].Line)-1)+"."
 	}
 	c.Question = "How many messages were sent?"
 	return c, n[0] != n[1]

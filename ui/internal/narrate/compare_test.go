@@ -18,7 +18,7 @@ func TestNodeNameIsNotTakenForAVerb(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			sides[i] = narrate.Side{Line: playScript(t, s), Call: func(value string) string { return value }}
+			sides[i] = narrate.Side{Line: playScript(t, s), NameValue: func(value string) string { return value }}
 		}
 		sides[1].Line = sides[1].Line[:len(sides[1].Line)-1] // before the client's response, which would be the difference
 

@@ -26,7 +26,7 @@ func formatFact(p *engine.Protocol, f engine.Fact) string {
 func fillFact(p *engine.Protocol, template string, f engine.Fact) string {
 	f.Value = p.Format("fact "+f.Kind, f.Key, f.Value)
 	k := p.Fact(f.Kind)
-	return Braces(template, func(name string) (string, bool) {
+	return ExpandBraces(template, func(name string) (string, bool) {
 		switch name {
 		case "node":
 			return p.NodeName(f.Node), true
@@ -70,8 +70,8 @@ func Milestones(s *engine.Step) []Milestone {
 		}
 		glyph := cmp.Or(k.Glyph, OtherFact)
 		after, named := s.World(), f
-		named.Node = engine.NodeID(OnScreen(after.System(), string(f.Node))) // even if a value has the same name
-		out = append(out, Milestone{glyph, strings.TrimPrefix(OnScreenIn(after, formatFact(after.Protocol(), named)), glyph+" "), f})
+		named.Node = engine.NodeID(WithDisplayNames(after.System(), string(f.Node))) // even if a value has the same name
+		out = append(out, Milestone{glyph, strings.TrimPrefix(WithDisplayNamesIn(after, formatFact(after.Protocol(), named)), glyph+" "), f})
 	}
 	return out
 }
@@ -116,7 +116,7 @@ func Outcome(p *engine.Protocol, op *engine.Op) string {
 
 // describeOutcome is Outcome as the client's card in w has it: a write usually returns just "ok".
 func describeOutcome(w *engine.World, op *engine.Op) string {
-	shown := outlook.AsOnCard(w, op)
+	shown := outlook.WithCardResponse(w, op)
 
 	// After a retry, "via" would credit a server that has not answered.
 	args, via := engine.SplitVia(op.Args)

@@ -35,20 +35,20 @@ func sanitizeRune(r rune) rune {
 	return r
 }
 
-// Braces expands each {name} in text with word(name). Unknown names are left as they are, with
+// ExpandBraces expands each {name} in text with word(name). Unknown names are left as they are, with
 // their braces.
-func Braces(text string, word func(name string) (string, bool)) string {
+func ExpandBraces(text string, word func(name string) (string, bool)) string {
 	return prose.Expand(text, word)
 }
 
-// Steps returns "1 step", "2 steps" and so on.
-func Steps(n int) string { return prose.Count(n, "step", "steps") }
+// FormatSteps returns "1 step", "2 steps" and so on.
+func FormatSteps(n int) string { return prose.Count(n, "step", "steps") }
 
-// Count formats a number with thousands separators: "31,204".
-func Count(n int) string { return prose.Number(n) }
+// FormatCount formats a number with thousands separators: "31,204".
+func FormatCount(n int) string { return prose.Number(n) }
 
-// Times returns "once", "twice", "3 times" and so on.
-func Times(n int) string {
+// FormatTimes returns "once", "twice", "3 times" and so on.
+func FormatTimes(n int) string {
 	switch n {
 	case 1:
 		return "once"
@@ -58,8 +58,8 @@ func Times(n int) string {
 	return strconv.Itoa(n) + " times"
 }
 
-// Capital returns s with its first letter, which must be ASCII, in upper case.
-func Capital(s string) string {
+// Capitalize returns s with its first letter, which must be ASCII, in upper case.
+func Capitalize(s string) string {
 	if s == "" {
 		return ""
 	}

@@ -28,30 +28,30 @@ type Gist struct {
 // GistKind classifies the main effect of a step.
 type GistKind uint8
 
-// The kinds of gists. From Breach on they are in order of priority: the first that applies wins.
+// The kinds of gists. From GistViolation on they are in order of priority: the first that applies wins.
 const (
-	OnlyTime  GistKind = iota // only clocks advance
-	Breach                    // an invariant is violated
-	Settles                   // a value is decided (a fact marked ★)
-	TakesAway                 // a node loses a value
-	Answers                   // a client gets a response
-	Refuses                   // a write is rejected by a bound, such as a promise
-	Befalls                   // a fault: a crash, a cut link or a lost message
-	Learns                    // a milestone other than a decision
-	MovesWall                 // a node's bound, such as its promise, moves
-	Writes                    // a node writes a value
-	Counts                    // a node counts a reply
-	CallsFor                  // a client starts an operation
-	Something                 // anything else
-	GistKinds = iota          // the number of kinds
+	GistTimeOnly     GistKind = iota // only clocks advance
+	GistViolation                    // an invariant is violated
+	GistDecision                     // a value is decided (a fact marked ★)
+	GistValueLost                    // a node loses a value
+	GistResponse                     // a client gets a response
+	GistRefusal                      // a write is rejected by a bound, such as a promise
+	GistFault                        // a fault: a crash, a cut link or a lost message
+	GistMilestone                    // a milestone other than a decision
+	GistBoundMoved                   // a node's bound, such as its promise, moves
+	GistWrite                        // a node writes a value
+	GistReplyCounted                 // a node counts a reply
+	GistRequest                      // a client starts an operation
+	GistOther                        // anything else
+	NumGistKinds     = iota          // the number of kinds
 )
 
-// Big reports whether a lecture shows gists of this kind in large letters.
-func (k GistKind) Big() bool { return k >= Breach && k <= Refuses }
+// IsShownLarge reports whether a lecture shows gists of this kind in large letters.
+func (k GistKind) IsShownLarge() bool { return k >= GistViolation && k <= GistRefusal }
 
 // Mark returns the symbol to show before the gist's Word, or "".
 func (k GistKind) Mark() string {
-	return [GistKinds]string{Breach: "✗", Settles: "★", Answers: "⇒"}[k]
+	return [NumGistKinds]string{GistViolation: "✗", GistDecision: "★", GistResponse: "⇒"}[k]
 }
 
 // GistOf returns the gist of the step that led to at.
@@ -110,14 +110,14 @@ func (f *gistFinder) findViolation() (Gist, bool) {
 			break
 		}
 	}
-	out.Kind, out.Text = Breach, e.String()
+	out.Kind, out.Text = GistViolation, e.String()
 	return out, true
 }
 
 // isSingleValue reports whether g is about one value, rather than a list or a number.
 func (g *Gist) isSingleValue(p *engine.Protocol) bool {
 	isWord := strings.ContainsFunc(g.Value, unicode.IsLetter) && !strings.Contains(g.Value, " ")
-	return g.Key != "" || g.Kind == Answers || (isWord && !p.IsNoValue(g.Value))
+	return g.Key != "" || g.Kind == GistResponse || (isWord && !p.IsNoValue(g.Value))
 }
 
 func isNoOp(g Gist) bool { return strings.HasPrefix(g.Held, "-") }
@@ -130,7 +130,7 @@ func (f *gistFinder) findDecision() (g Gist, ok bool) {
 			continue
 		}
 
-		next := milestoneGist(f.sys, Settles, m)
+		next := milestoneGist(f.sys, GistDecision, m)
 		wouldHideValue := ok && !isNoOp(g) && isNoOp(next)
 		if !wouldHideValue {
 			g, ok = next, true
@@ -208,7 +208,7 @@ func (f *gistFinder) findRemoval(isLoss func(s *engine.Strip, fresh []engine.Cel
 			if f.isDecidedPrefix(s, id, c.Key) || !isLoss(s, f.subtractCells(after, before)) {
 				continue
 			}
-			g, ok = Gist{Kind: TakesAway, Node: id, Lost: true}.withCell(s, c), true
+			g, ok = Gist{Kind: GistValueLost, Node: id, Lost: true}.withCell(s, c), true
 			return true
 		}
 		return false
@@ -253,7 +253,7 @@ func (f *gistFinder) marksOf(s *engine.Strip, w *engine.World, id engine.NodeID)
 func (f *gistFinder) findResponse() (Gist, bool) {
 	for _, op := range endedOps(f.Step.From, f.now) {
 		if op.Outcome == engine.OK || op.Outcome == engine.Failed {
-			return Gist{Kind: Answers, Word: Told(op), Value: op.Value, Node: op.Client, Text: describeOutcome(f.now, op)}, true
+			return Gist{Kind: GistResponse, Word: ShortResponse(op), Value: op.Value, Node: op.Client, Text: describeOutcome(f.now, op)}, true
 		}
 	}
 	return Gist{}, false
@@ -273,8 +273,8 @@ func (f *gistFinder) findShownResponse() (Gist, bool) {
 	return g, found
 }
 
-// Told returns the response to op in a word or two, or "" if there is none.
-func Told(op *engine.Op) string {
+// ShortResponse returns the response to op in a word or two, or "" if there is none.
+func ShortResponse(op *engine.Op) string {
 	switch {
 	case op.Outcome == engine.Failed:
 		return cmp.Or(op.Value, "failed")
@@ -301,7 +301,7 @@ func (f *gistFinder) findRejection() (Gist, bool) {
 		for _, k := range f.marksOf(s, f.now, m.To) {
 			if k.Key != "" && s.Order(c.Key, k.Key) < 0 {
 				return Gist{
-					Kind:  Refuses,
+					Kind:  GistRefusal,
 					Word:  c.Key + " < " + k.Key,
 					Node:  m.To,
 					Key:   k.Key,
@@ -319,7 +319,7 @@ func (f *gistFinder) findRejection() (Gist, bool) {
 // comparison.
 func (f *gistFinder) findRefusal() (Gist, bool) {
 	comparison := Refusal(f.Step)
-	return Gist{Kind: Refuses, Word: comparison, Node: f.Step.Choice.To}, comparison != ""
+	return Gist{Kind: GistRefusal, Word: comparison, Node: f.Step.Choice.To}, comparison != ""
 }
 
 // fieldsChanged reports whether the step changed any displayed field of a node.
@@ -330,7 +330,7 @@ func (f *gistFinder) fieldsChanged(id engine.NodeID) bool {
 func (f *gistFinder) findFault() (Gist, bool) {
 	switch c := f.Step.Choice; c.Verb {
 	case engine.CrashHost, engine.CutLink, engine.PartitionHosts, engine.DropMsg:
-		return Gist{Kind: Befalls, Node: Actor(f.sys, c)}, true
+		return Gist{Kind: GistFault, Node: Actor(f.sys, c)}, true
 	}
 	return Gist{}, false
 }
@@ -342,7 +342,7 @@ func (f *gistFinder) findMilestone() (Gist, bool) {
 	if len(all) == 0 {
 		return Gist{}, false
 	}
-	return milestoneGist(f.sys, Learns, all[0]), true
+	return milestoneGist(f.sys, GistMilestone, all[0]), true
 }
 
 func (f *gistFinder) findMovedBound() (Gist, bool) {
@@ -351,7 +351,7 @@ func (f *gistFinder) findMovedBound() (Gist, bool) {
 		before := f.marksOf(s, f.Step.From, id)
 		for _, m := range f.marksOf(s, f.now, id) {
 			if !slices.Contains(before, m) {
-				return Gist{Kind: MovesWall, Node: id, Key: m.Key}, true
+				return Gist{Kind: GistBoundMoved, Node: id, Key: m.Key}, true
 			}
 		}
 	}
@@ -361,7 +361,7 @@ func (f *gistFinder) findMovedBound() (Gist, bool) {
 func (f *gistFinder) findWrite() (g Gist, ok bool) {
 	f.eachChangedStrip(func(id engine.NodeID, s *engine.Strip, before, after []engine.Cell) bool {
 		if fresh := f.subtractCells(after, before); len(fresh) > 0 {
-			g, ok = Gist{Kind: Writes, Node: id}.withCell(s, fresh[len(fresh)-1]), true
+			g, ok = Gist{Kind: GistWrite, Node: id}.withCell(s, fresh[len(fresh)-1]), true
 		}
 		return ok
 	})
@@ -389,18 +389,18 @@ func (f *gistFinder) findCountedReply() (Gist, bool) {
 		return Gist{}, false
 	}
 	k := f.sys.Protocol().Kind(m.Kind)
-	return Gist{Kind: Counts, Node: m.To}, k != nil && k.Reply
+	return Gist{Kind: GistReplyCounted, Node: m.To}, k != nil && k.Reply
 }
 
 func (f *gistFinder) findCall() (Gist, bool) {
 	c := f.Step.Choice
-	return Gist{Kind: CallsFor, Node: c.From, Word: strings.TrimSpace(c.Kind + " " + c.Key)}, c.Verb == engine.CallOp
+	return Gist{Kind: GistRequest, Node: c.From, Word: strings.TrimSpace(c.Kind + " " + c.Key)}, c.Verb == engine.CallOp
 }
 
 // findOther applies to every step except those that only advance clocks.
 func (f *gistFinder) findOther() (Gist, bool) {
 	c := f.Step.Choice
-	return Gist{Kind: Something, Node: Actor(f.sys, c)}, c.Verb != engine.AdvanceClock && c.Verb != engine.Wait
+	return Gist{Kind: GistOther, Node: Actor(f.sys, c)}, c.Verb != engine.AdvanceClock && c.Verb != engine.Wait
 }
 
 // Cell returns the display text of a cell. For a version that is its value and, for a hint, the

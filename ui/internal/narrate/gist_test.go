@@ -38,16 +38,16 @@ func playScript(t *testing.T, s *script.Script) []*timeline.Point {
 // Every step of every scenario has a gist, unless it only advances clocks.
 func TestEveryStepHasAGist(t *testing.T) {
 	testenv.NeedLong(t, "it plays every scenario")
-	names := [narrate.GistKinds]string{"only clocks", "breaks a promise", "settles a value", "takes a value away", "answers a client", "refuses a request", "a crash, a cut, a loss", "a milestone", "moves a wall", "writes", "counts", "a call", "anything else"}
-	var count [narrate.GistKinds]int
+	names := [narrate.NumGistKinds]string{"only clocks", "breaks a promise", "settles a value", "takes a value away", "answers a client", "refuses a request", "a crash, a cut, a loss", "a milestone", "moves a wall", "writes", "counts", "a call", "anything else"}
+	var count [narrate.NumGistKinds]int
 	for _, p := range allPresets() {
 		for _, at := range playScript(t, p.Script)[1:] {
 			g := narrate.GistOf(at)
 			count[g.Kind]++
-			if clock := at.Choice.Verb == engine.AdvanceClock || at.Choice.Verb == engine.Wait; g.Kind == narrate.OnlyTime && !clock {
+			if clock := at.Choice.Verb == engine.AdvanceClock || at.Choice.Verb == engine.Wait; g.Kind == narrate.GistTimeOnly && !clock {
 				t.Errorf("%s@%d has no gist: %s", p.Name, at.Step, at.Choice.Line())
 			}
-			if g.Kind.Big() && g.Word == "" {
+			if g.Kind.IsShownLarge() && g.Word == "" {
 				t.Errorf("%s@%d is shown in large letters, but has no word", p.Name, at.Step)
 			}
 		}
@@ -75,17 +75,17 @@ func TestGistOfKnownSteps(t *testing.T) {
 		word string
 		node engine.NodeID
 	}{
-		{"duelling-proposers", 28, narrate.Settles, "apple", ""},
-		{"duelling-proposers", 9, narrate.Refuses, "1.P1 < 1.P2", "A1"},
-		{"basic-paxos", 12, narrate.Answers, "pear", "P1"},
-		{"one-put-one-get", 5, narrate.Answers, "ok", "c1"},
-		{"stale-read", 11, narrate.Breach, "soup", "c2"},
-		{"sibling-dropped", 12, narrate.Breach, "milk", "dev2"},
-		{"raft-figure-8", 5, narrate.Settles, "b@2", "S1"},
-		{"raft-figure-8", 11, narrate.Breach, "S5", "S5"},
-		{"raft-old-entry", 22, narrate.TakesAway, "put:x:b@2", "S3"},
-		{"promise-lost", 16, narrate.Breach, "apple", ""},
-		{"ack-before-disk", 6, narrate.TakesAway, "v", "dev1"},
+		{"duelling-proposers", 28, narrate.GistDecision, "apple", ""},
+		{"duelling-proposers", 9, narrate.GistRefusal, "1.P1 < 1.P2", "A1"},
+		{"basic-paxos", 12, narrate.GistResponse, "pear", "P1"},
+		{"one-put-one-get", 5, narrate.GistResponse, "ok", "c1"},
+		{"stale-read", 11, narrate.GistViolation, "soup", "c2"},
+		{"sibling-dropped", 12, narrate.GistViolation, "milk", "dev2"},
+		{"raft-figure-8", 5, narrate.GistDecision, "b@2", "S1"},
+		{"raft-figure-8", 11, narrate.GistViolation, "S5", "S5"},
+		{"raft-old-entry", 22, narrate.GistValueLost, "put:x:b@2", "S3"},
+		{"promise-lost", 16, narrate.GistViolation, "apple", ""},
+		{"ack-before-disk", 6, narrate.GistValueLost, "v", "dev1"},
 	} {
 		p, _ := presets.Find(c.name)
 		g := narrate.GistOf(playScript(t, p.Script)[c.step])

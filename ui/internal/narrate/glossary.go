@@ -17,12 +17,12 @@ var generalTerms = vocabulary.MustTerms(glossaryText)
 type Meaning struct {
 	Word   string
 	Kind   string // what the word names, such as "message" or "field"; may be empty
-	Says   string
+	Text   string
 	Source string // the citation; empty for synod's own terms
 }
 
-// General returns the glossary entries that belong to no protocol.
-func General() []Meaning {
+// GeneralGlossary returns the glossary entries that belong to no protocol.
+func GeneralGlossary() []Meaning {
 	var out []Meaning
 	for _, t := range generalTerms {
 		out = append(out, Meaning{Clean(t.ID), "", Clean(t.Says), Clean(t.Source)})
@@ -30,10 +30,10 @@ func General() []Meaning {
 	return out
 }
 
-// Words returns the glossary of protocol p, with its current labels: roles, messages, fields and
+// ProtocolGlossary returns the glossary of protocol p, with its current labels: roles, messages, fields and
 // other terms. A message kind without an entry is explained by its name in declared, the protocol
 // with its original labels.
-func Words(p, declared *engine.Protocol) []Meaning {
+func ProtocolGlossary(p, declared *engine.Protocol) []Meaning {
 	var out []Meaning
 	for _, t := range p.Terms {
 		if word, kind := termName(p, t); word != "" {
@@ -87,8 +87,8 @@ func aliasNote(p *engine.Protocol, t vocabulary.Term) string {
 	return ""
 }
 
-// Stated returns the properties and switchable rules of a system as glossary entries.
-func Stated(sys *engine.System) []Meaning {
+// SystemGlossary returns the properties and switchable rules of a system as glossary entries.
+func SystemGlossary(sys *engine.System) []Meaning {
 	var out []Meaning
 	for _, p := range sys.Properties() {
 		out = append(out, Meaning{Clean(p.Name), "property " + p.ID, Clean(p.Statement), Clean(p.Source)})

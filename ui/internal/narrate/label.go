@@ -60,11 +60,11 @@ func Choice(p *engine.Protocol, c engine.Choice) string {
 	case (c.Verb == engine.CutLink || c.Verb == engine.HealLink) && c.From != "" && c.N == engine.OneWay:
 		return c.Verb.String() + " " + link
 	}
-	return Line(p, c)
+	return FormatTypable(p, c)
 }
 
-// Line formats a choice with display names, in a form that can also be typed.
-func Line(p *engine.Protocol, c engine.Choice) string {
+// FormatTypable formats a choice with display names, in a form that can also be typed.
+func FormatTypable(p *engine.Protocol, c engine.Choice) string {
 	c.From, c.To = engine.NodeID(p.NodeName(c.From)), engine.NodeID(p.NodeName(c.To))
 	switch {
 	case c.Verb == engine.CallOp:
@@ -91,10 +91,10 @@ func Usage(spec *engine.CallSpec) string {
 	return u
 }
 
-// OnScreen replaces the node IDs in text by the names that the picture shows. A node that shares a host gets the
+// WithDisplayNames replaces the node IDs in text by the names that the picture shows. A node that shares a host gets the
 // host's name, and then any names that the user has chosen are applied.
-func OnScreen(sys *engine.System, text string) string {
-	if hosts := outlook.HostWords(sys, text); hosts != nil {
+func WithDisplayNames(sys *engine.System, text string) string {
+	if hosts := outlook.FindHostReplacements(sys, text); hosts != nil {
 		text = vocabulary.Reword(text, hosts)
 	}
 	return sys.Protocol().Named(text)
@@ -104,8 +104,8 @@ func OnScreen(sys *engine.System, text string) string {
 // why identifies the rule, the node that applied it in step s, and the arguments.
 func Fill(s *engine.Step, why engine.Why, template string) string {
 	sys := s.From.System()
-	why = outlook.Revise(s, why)
-	why.Node = engine.NodeID(OnScreen(sys, string(why.Node)))
+	why = outlook.ReviseForObserver(s, why)
+	why.Node = engine.NodeID(WithDisplayNames(sys, string(why.Node)))
 
 	// If the rule declares the types of its arguments, Narrate can format each by its type. A value that is spelled
 	// like a node then stays as it is.
@@ -121,13 +121,13 @@ func Fill(s *engine.Step, why engine.Why, template string) string {
 // replaceNodeIDs replaces the node IDs in a text about step s by their display names.
 func replaceNodeIDs(s *engine.Step, text string) string {
 	// OnScreen is cheap, but would also replace a stored value that is spelled like an ID.
-	mayContainIDs := OnScreen(s.From.System(), text) != text
+	mayContainIDs := WithDisplayNames(s.From.System(), text) != text
 	if !mayContainIDs {
 		return text
 	}
 
 	// OnScreenIn tells the two apart, but needs the state after the step, which is costly to build.
-	return OnScreenIn(s.World(), text)
+	return WithDisplayNamesIn(s.World(), text)
 }
 
 // nameHostsInArgs returns a copy of a rule's arguments in which nodes have the names of their hosts, as in the
@@ -135,7 +135,7 @@ func replaceNodeIDs(s *engine.Step, text string) string {
 func nameHostsInArgs(s *engine.Step, args, types []string) []string {
 	named := slices.Clone(args)
 	for i := range min(len(args), len(types)) {
-		replacements := outlook.HostWords(s.From.System(), args[i])
+		replacements := outlook.FindHostReplacements(s.From.System(), args[i])
 		if replacements == nil {
 			continue
 		}
@@ -150,15 +150,15 @@ func nameHostsInArgs(s *engine.Step, args, types []string) []string {
 	return named
 }
 
-// OnScreenIn is OnScreen for a sentence about the state w, whose keys and values stay as they are.
-func OnScreenIn(w *engine.World, text string) string {
+// WithDisplayNamesIn is WithDisplayNames for a sentence about the state w, whose keys and values stay as they are.
+func WithDisplayNamesIn(w *engine.World, text string) string {
 	return w.Protocol().Named(nameHosts(w, text))
 }
 
 // nameHosts replaces node IDs in text by the names of their hosts, as the picture shows them. A key or a value in w
 // stays as it is, even if it is spelled like a node.
 func nameHosts(w *engine.World, text string) string {
-	if hosts := outlook.HostWords(w.System(), text); hosts != nil {
+	if hosts := outlook.FindHostReplacements(w.System(), text); hosts != nil {
 		return w.Reword(text, hosts)
 	}
 	return text

@@ -12,7 +12,7 @@ import (
 // OutcomeComesFirst reports whether the user should see a step's outcome before its question q. That is true if the
 // step has a decision or a violation that does not give the answer away.
 func OutcomeComesFirst(at *timeline.Point, q *script.Entry) bool {
-	return Climax(at) && !revealsAnswer(Tell(at), q)
+	return IsDecisionOrViolation(at) && !revealsAnswer(Tell(at), q)
 }
 
 // revealsAnswer reports whether the outcomes of a step contain at least three quarters of the words

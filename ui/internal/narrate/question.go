@@ -8,8 +8,8 @@ import (
 	"synod/engine/script"
 )
 
-// Question returns the first question in entries that has no answer in given, or nil.
-func Question(entries []*script.Entry, given map[*script.Entry]int) *script.Entry {
+// FindOpenQuestion returns the first question in entries that has no answer in given, or nil.
+func FindOpenQuestion(entries []*script.Entry, given map[*script.Entry]int) *script.Entry {
 	for _, e := range entries {
 		if e.Kind == script.Ask && given[e] == 0 {
 			return e
@@ -18,10 +18,10 @@ func Question(entries []*script.Entry, given map[*script.Entry]int) *script.Entr
 	return nil
 }
 
-// Order returns the display order of a question's answers, as indexes into question.Answers. It is
+// ShuffleAnswers returns the display order of a question's answers, as indexes into question.Answers. It is
 // a fixed shuffle per seed, so that students cannot memorise positions. Recordings and vote counts
 // use the order in the file.
-func Order(seed string, question *script.Entry) []int {
+func ShuffleAnswers(seed string, question *script.Entry) []int {
 	places := make([]uint64, len(question.Answers))
 	order := make([]int, len(places))
 	for i, a := range question.Answers {

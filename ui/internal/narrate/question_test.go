@@ -15,8 +15,8 @@ func TestOrderShufflesAnswers(t *testing.T) {
 		all := 0
 		for _, l := range presets.Course() {
 			for _, q := range l.Questions() {
-				order := narrate.Order(seed, q)
-				if again := narrate.Order(seed, q); !slices.Equal(order, again) {
+				order := narrate.ShuffleAnswers(seed, q)
+				if again := narrate.ShuffleAnswers(seed, q); !slices.Equal(order, again) {
 					t.Fatalf("%s: first %v, then %v", q.Text, order, again)
 				}
 				all++

@@ -173,7 +173,7 @@ func TestChangesAndMilestones(t *testing.T) {
 	if got := narrate.Node(w, "a"); got != "kept ■ pear  mind □ pear" {
 		t.Errorf("Node = %q, want pear on disk and in memory", got)
 	}
-	if got := narrate.Cast(w.System()); got != "3 nodes" {
+	if got := narrate.DescribeRoles(w.System()); got != "3 nodes" {
 		t.Errorf("Cast = %q, want 3 nodes", got)
 	}
 }

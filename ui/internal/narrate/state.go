@@ -15,13 +15,13 @@ func Field(f engine.Field) string {
 	if f.Durable {
 		mark = "■ "
 	}
-	return mark + Empty(f.Text)
+	return mark + DashIfEmpty(f.Text)
 }
 
 const emptyMark = "–"
 
-// Empty returns "–" if text is empty or "-", and text otherwise.
-func Empty(text string) string {
+// DashIfEmpty returns "–" if text is empty or "-", and text otherwise.
+func DashIfEmpty(text string) string {
 	if text == "" || text == "-" {
 		return emptyMark
 	}
@@ -40,8 +40,8 @@ func Node(w *engine.World, id engine.NodeID) string {
 	return strings.Join(parts, "  ")
 }
 
-// Cast summarises the nodes of a system by role: "2 proposers, 3 acceptors, 2 learners".
-func Cast(sys *engine.System) string {
+// DescribeRoles summarises the nodes of a system by role: "2 proposers, 3 acceptors, 2 learners".
+func DescribeRoles(sys *engine.System) string {
 	count := map[string]int{}
 	for _, n := range sys.Nodes() {
 		count[n.Role]++
@@ -63,19 +63,19 @@ func Cast(sys *engine.System) string {
 func RulesInForce(sys *engine.System) string {
 	var parts, mutated []string
 	if off := sys.Config().Off; len(off) > 0 {
-		parts = append(parts, Say("rules-off", strings.Join(off, " ")))
+		parts = append(parts, Phrase("rules-off", strings.Join(off, " ")))
 	}
 	for _, m := range sys.Config().Mutations {
 		mutated = append(mutated, m.Name)
 	}
 	if len(mutated) > 0 {
-		parts = append(parts, Say("mutated", strings.Join(mutated, " ")))
+		parts = append(parts, Phrase("mutated", strings.Join(mutated, " ")))
 	}
 	if missing := MissingCorrection(sys); missing != "" {
 		parts = append(parts, missing)
 	}
 	if len(parts) == 0 {
-		return Say("all-rules")
+		return Phrase("all-rules")
 	}
 	return strings.Join(parts, "; ")
 }
@@ -97,11 +97,11 @@ func Property(p engine.Property, t engine.Tally) string {
 	return Mark(t.State()) + " " + name + ": " + formatVerdict(p, t)
 }
 
-// Resting returns a caveat that the verdicts up to w depend on assumed steps, or "" if there were
+// DescribeAssumptions returns a caveat that the verdicts up to w depend on assumed steps, or "" if there were
 // none.
-func Resting(w *engine.World) string {
+func DescribeAssumptions(w *engine.World) string {
 	if on := w.Resting(); on != "" {
-		return Say("resting", on)
+		return Phrase("resting", on)
 	}
 	return ""
 }
@@ -121,12 +121,12 @@ func formatVerdict(p engine.Property, t engine.Tally) string {
 	case p.Sometimes:
 		return "reached"
 	}
-	return "held " + Times(t.Held)
+	return "held " + FormatTimes(t.Held)
 }
 
-// Breaks describes each invariant violated by the step that led to w. score is that of the run up
+// DescribeNewViolations describes each invariant violated by the step that led to w. score is that of the run up
 // to w.
-func Breaks(w *engine.World, score engine.Score) (lines []string) {
+func DescribeNewViolations(w *engine.World, score engine.Score) (lines []string) {
 	for _, e := range violationEvents(w, score) {
 		lines = append(lines, e.String())
 	}
@@ -136,7 +136,7 @@ func Breaks(w *engine.World, score engine.Score) (lines []string) {
 func violationEvents(w *engine.World, score engine.Score) (out []Event) {
 	for i, p := range w.System().Properties() {
 		if t := score[i]; t.Broken != "" && t.At == w.Steps() {
-			e := Event{Kind: Violated, Mark: Mark(engine.Broken), Name: p.Name, Breach: p.Breach, Text: nameHosts(w, t.Broken)}
+			e := Event{Kind: Violated, Mark: Mark(engine.Broken), Name: p.Name, Anomaly: p.Breach, Text: nameHosts(w, t.Broken)}
 			e.IsAside = !checkplan.IsGuaranteed(w.System(), &p)
 			out = append(out, e)
 		}

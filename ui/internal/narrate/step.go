@@ -44,7 +44,7 @@ func Preview(s *engine.Step) string {
 	parts := []string{Step(s).Did}
 	for _, m := range Milestones(s) {
 		if m.Fact.Node == "" {
-			parts = append(parts, Capital(m.Text)+".")
+			parts = append(parts, Capitalize(m.Text)+".")
 		}
 	}
 	return strings.Join(parts, " ")
@@ -69,14 +69,14 @@ func (r appliedRule) fill(s *engine.Step, template string) string {
 		return Fill(s, r.why, template)
 	}
 	sys := s.From.System()
-	named := engine.Why{Node: engine.NodeID(OnScreen(sys, string(r.why.Node)))}
+	named := engine.Why{Node: engine.NodeID(WithDisplayNames(sys, string(r.why.Node)))}
 	for _, arg := range r.why.Args {
 		if s.From.Node(engine.NodeID(arg)) != nil || slices.Contains(sys.Hosts(), engine.HostID(arg)) {
-			arg = OnScreen(sys, arg)
+			arg = WithDisplayNames(sys, arg)
 		}
 		named.Args = append(named.Args, arg)
 	}
-	return OnScreenIn(s.World(), named.Fill(template))
+	return WithDisplayNamesIn(s.World(), named.Fill(template))
 }
 
 func newNarrator(s *engine.Step) *narrator {

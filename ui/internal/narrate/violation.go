@@ -30,8 +30,8 @@ func Violations(at *timeline.Point) []int {
 	return append(append(about, harm...), lesser...)
 }
 
-// NewViolation returns the first of Violations that the step to a point has caused, or -1.
-func NewViolation(at *timeline.Point) int {
+// FindNewViolation returns the first of Violations that the step to a point has caused, or -1.
+func FindNewViolation(at *timeline.Point) int {
 	for _, i := range Violations(at) {
 		if at.Score[i].At == at.Step {
 			return i
@@ -64,7 +64,7 @@ func foreseeViolation(w *engine.World, c engine.Choice) string {
 			continue
 		}
 		if !isViolatedIn(&p, w) {
-			headline := Capital(p.Broke()) // such as "Agreement is violated"
+			headline := Capitalize(p.Broke()) // such as "Agreement is violated"
 			return headline + ": " + nameHosts(after, verdict.Why) + "."
 		}
 	}

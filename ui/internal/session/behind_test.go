@@ -127,7 +127,7 @@ func countLagMarks(t *testing.T, config string, seed uint64, hasFaults bool) (ma
 	c, random := play(t, config, seed), rand.New(rand.NewPCG(seed, 7))
 	c.Sim.Clients = false
 	var servers []engine.NodeID
-	sys := c.Time.Start().World.System()
+	sys := c.Timeline.Start().World.System()
 	for _, spec := range sys.Nodes() {
 		if declare.RoleOf(sys, spec.ID).IsBehind != nil {
 			servers = append(servers, spec.ID)
@@ -142,7 +142,7 @@ func countLagMarks(t *testing.T, config string, seed uint64, hasFaults bool) (ma
 	}
 
 	oracle := lagOracle{}
-	for _, p := range c.Time.Line()[1:] {
+	for _, p := range c.Timeline.Line()[1:] {
 		w := p.State()
 		oracle.observe(p.Explain(), w)
 		for _, id := range servers {

@@ -11,15 +11,15 @@ import (
 	"synod/ui/internal/storage/recfile"
 )
 
-// Row is an entry in the list of possible next steps. If Choice cannot be taken now, Blocked says
+// NextStep is an entry in the list of possible next steps. If Choice cannot be taken now, Blocked says
 // why.
-type Row struct {
-	Choice   engine.Choice
-	Blocked  string
-	Copies   int  // number of identical messages in flight, if more than one
-	Scripted bool // the script takes it next
-	Prompt   bool // a client call whose arguments the user must enter
-	Spec     *engine.CallSpec
+type NextStep struct {
+	Choice         engine.Choice
+	Blocked        string
+	Copies         int  // number of identical messages in flight, if more than one
+	Scripted       bool // the script takes it next
+	NeedsArguments bool // a client call whose arguments the user must enter
+	Spec           *engine.CallSpec
 }
 
 // unlimitedMenu returns a fault model that allows any number of faults and clock ticks. From m it keeps only the
@@ -31,12 +31,12 @@ func unlimitedMenu(m engine.Menu) engine.Menu {
 	}
 }
 
-// Menu returns the fault model in force at the cursor. The script's fault budgets are lifted in the user's own
+// FaultModel returns the fault model in force at the cursor. The script's fault budgets are lifted in the user's own
 // experiments: in the sandbox, in simulated time, and in a what-if.
-func (s *Session) Menu() engine.Menu {
+func (s *Session) FaultModel() engine.Menu {
 	m := s.menu
 	switch {
-	case s.Free: // the sandbox offers every legal choice, even in simulated time
+	case s.InSandbox: // the sandbox offers every legal choice, even in simulated time
 		return unlimitedMenu(m)
 	case s.IsTimed():
 		return unlimitedMenuWithoutTicks(m) // the scheduler advances the clocks, even in a what-if
@@ -52,39 +52,39 @@ func (s *Session) isGuided() bool {
 		return false
 	}
 
-	runsFreely := s.Free || s.IsTimed() || s.isWhatIf()
-	return !runsFreely && s.NextUnrevealedMove() != nil && s.IsScripted(s.Time.Cursor())
+	runsFreely := s.InSandbox || s.IsTimed() || s.isWhatIf()
+	return !runsFreely && s.NextUnrevealedMove() != nil && s.IsScripted(s.Timeline.Cursor())
 }
 
 // ListNextSteps returns the possible next steps, followed by the blocked deliveries. Faults are not listed
 // unless the script takes one next: DropOrDuplicate, ToggleCrash and ToggleCut apply them to a selected row or node.
-func (s *Session) ListNextSteps() []Row {
-	w := s.Time.Cursor().World
+func (s *Session) ListNextSteps() []NextStep {
+	w := s.Timeline.Cursor().World
 	next, known := s.scriptedChoice()
 	if s.isGuided() {
 		if !known {
 			return nil
 		}
-		return []Row{{Choice: next, Scripted: true, Copies: w.Twins()[next]}}
+		return []NextStep{{Choice: next, Scripted: true, Copies: w.Twins()[next]}}
 	}
-	menu := s.Menu()
+	menu := s.FaultModel()
 	menu.Drops, menu.Dups, menu.Crashes, menu.Cuts = 0, 0, 0, 0
 	s.choices = w.Enabled(&menu, s.choices[:0])
 	held := blockedRows(w)
-	rows := make([]Row, 0, len(s.choices)+len(held)+8)
+	rows := make([]NextStep, 0, len(s.choices)+len(held)+8)
 	scripted, twins := false, w.Twins()
 	for _, c := range s.choices {
 		isNext := known && c == next
-		rows = append(rows, Row{Choice: c, Scripted: isNext, Copies: twins[c]})
+		rows = append(rows, NextStep{Choice: c, Scripted: isNext, Copies: twins[c]})
 		scripted = scripted || isNext
 	}
 	if known && !scripted {
-		rows = append([]Row{{Choice: next, Scripted: true}}, rows...)
+		rows = append([]NextStep{{Choice: next, Scripted: true}}, rows...)
 	}
 	if ticks, waits := w.Deadline(); waits {
 		c := engine.Choice{Verb: engine.Wait, N: ticks}
 		if !known || c != next {
-			rows = append(rows, Row{Choice: c})
+			rows = append(rows, NextStep{Choice: c})
 		}
 	}
 	rows = append(rows, callRows(w)...)
@@ -92,15 +92,15 @@ func (s *Session) ListNextSteps() []Row {
 }
 
 // callRows returns a row for each operation that can be called now.
-func callRows(w *engine.World) []Row {
-	var rows []Row
+func callRows(w *engine.World) []NextStep {
+	var rows []NextStep
 	sys := w.System()
 	for _, n := range sys.Nodes() {
 		specs := sys.CallSpecs(n.ID)
 		for i := range specs {
 			c := engine.Choice{Verb: engine.CallOp, From: n.ID, Kind: specs[i].Name}
 			if w.Legal(withDummyArgs(c, &specs[i])) == nil {
-				rows = append(rows, Row{Choice: c, Prompt: true, Spec: &specs[i]})
+				rows = append(rows, NextStep{Choice: c, NeedsArguments: true, Spec: &specs[i]})
 			}
 		}
 	}
@@ -120,12 +120,12 @@ func withDummyArgs(c engine.Choice, spec *engine.CallSpec) engine.Choice {
 	return c
 }
 
-func blockedRows(w *engine.World) []Row {
-	var rows []Row
+func blockedRows(w *engine.World) []NextStep {
+	var rows []NextStep
 	for _, m := range w.Waiting() {
 		c := m.Choice(engine.DeliverMsg)
 		if n := len(rows); n == 0 || rows[n-1].Choice != c {
-			rows = append(rows, Row{Choice: c, Blocked: w.Blocked(m.Message)})
+			rows = append(rows, NextStep{Choice: c, Blocked: w.Blocked(m.Message)})
 		}
 	}
 	return rows
@@ -137,7 +137,7 @@ func (s *Session) Take(c engine.Choice) action.Result { return s.takeChoice(c, w
 
 // takeChoice takes the step c at the cursor on behalf of author: the user, the script or the scheduler.
 func (s *Session) takeChoice(c engine.Choice, author whatif.Author) action.Result {
-	c, err := s.Time.Cursor().World.Resolve(c)
+	c, err := s.Timeline.Cursor().World.Resolve(c)
 	if err != nil {
 		return action.Report(err.Error())
 	}
@@ -147,7 +147,7 @@ func (s *Session) takeChoice(c engine.Choice, author whatif.Author) action.Resul
 		return s.followScript()
 	}
 
-	if next, _ := s.Inputs.Upcoming(s.Time.Cursor()); s.hasWhatIfStep() && next.Choice == c {
+	if next, _ := s.Inputs.PeekNextStep(s.Timeline.Cursor()); s.hasWhatIfStep() && next.Choice == c {
 		return s.takeWhatIfStep()
 	}
 
@@ -179,9 +179,9 @@ func (s *Session) isAheadOnLine(p *timeline.Point) bool {
 func (s *Session) followScript() action.Result {
 	return s.arrive(func() {
 		if !s.History.FollowsFile() {
-			s.History.Rejoin()
+			s.History.RejoinFileLine()
 		}
-		s.History.Seek(s.Time.Cursor().Step + 1)
+		s.History.Seek(s.Timeline.Cursor().Step + 1)
 	})
 }
 
@@ -208,7 +208,7 @@ func (s *Session) timingOfUntimedStep(c engine.Choice) timeline.Timing {
 
 // isLegal reports whether the step c is possible at the cursor.
 func (s *Session) isLegal(c engine.Choice) bool {
-	err := s.Time.Cursor().World.Legal(c)
+	err := s.Timeline.Cursor().World.Legal(c)
 	return err == nil
 }
 
@@ -221,7 +221,7 @@ func (s *Session) takeStep(c engine.Choice, timing timeline.Timing, author whati
 	}
 
 	s.revealRecording()
-	replaced, inputs := s.Time.Next(), s.inputsAtCursor()
+	replaced, inputs := s.Timeline.Next(), s.inputsAtCursor()
 	p, err := s.History.NewStep(c, timing)
 	if err != nil {
 		return err.Error(), false
@@ -252,25 +252,25 @@ func (s *Session) creditStudent(p *timeline.Point) {
 
 // chooseContinuation decides how the run goes on after a step that has just led the cursor to p.
 func (s *Session) chooseContinuation(p *timeline.Point) {
-	next := s.Time.Next()
+	next := s.Timeline.Next()
 	switch {
 	case next != nil && s.Inputs.HasStaleQueue(next): // that step was taken with other requests waiting
-		s.History.EndLine()
+		s.History.TruncateLine()
 	case !s.IsScripted(p) && s.isWhatIf(): // its next steps come from the rest of the script, and not from an earlier try
-		s.History.EndLine()
+		s.History.TruncateLine()
 	case s.IsScripted(p) && !s.History.FollowsFile() && !p.Timing.Timed():
-		s.History.Rejoin()
+		s.History.RejoinFileLine()
 	}
 }
 
 // DescribeViolation returns a message naming the invariant that the step to p violated. It returns "" if there
 // is none, or if it must not be revealed yet.
 func (s *Session) DescribeViolation(p *timeline.Point) string {
-	if p.Parent == nil || s.Lesson.Hushed || s.Lesson.Quizzing || !s.Inquiry.debug.StopsAtViolations() ||
-		(p == s.Time.Cursor() && s.Lesson.HidesOutcome()) {
+	if p.Parent == nil || s.Lesson.MutesViolations || s.Lesson.Quizzing || !s.Inquiry.debug.StopsAtViolations() ||
+		(p == s.Timeline.Cursor() && s.Lesson.HidesOutcome()) {
 		return ""
 	}
-	if i := narrate.NewViolation(p); i >= 0 {
+	if i := narrate.FindNewViolation(p); i >= 0 {
 		return "✗ " + p.State().System().Properties()[i].Broke() + MsgBreach
 	}
 	return ""

@@ -32,7 +32,7 @@ func (s *Session) Delay(c engine.Choice) error {
 
 	// With this key, the other messages get the same random latencies as in the run without the delay.
 	var latencyKey string
-	if s.IsTimed() && s.Time.Cursor().Timing.Keyed == "" {
+	if s.IsTimed() && s.Timeline.Cursor().Timing.Keyed == "" {
 		latencyKey = s.latencyKeyFor(c)
 	}
 
@@ -70,7 +70,7 @@ func (s *Session) checkDelay(delivery engine.Choice) error {
 // cmdDelay delays the message that a pattern such as "P1>A2 accept" names. If that message is delayed already, it
 // is released and delivered.
 func (s *Session) cmdDelay(pattern string) (msg, problem string) {
-	w := s.Time.Cursor().World
+	w := s.Timeline.Cursor().World
 	delivery, err := s.parseDelivery(pattern)
 	if err != nil {
 		return "", err.Error()
@@ -96,7 +96,7 @@ func (s *Session) parseDelivery(pattern string) (engine.Choice, error) {
 		return engine.Choice{}, errors.New("expected a message, such as delay P1>A2 accept")
 	}
 
-	w := s.Time.Cursor().World
+	w := s.Timeline.Cursor().World
 	e.Choice = w.Spell(e.Choice) // translates the screen's names, such as "1a" for "prepare"
 	deliveries, err := e.Steps(w)
 	if err != nil {
@@ -113,7 +113,7 @@ func (s *Session) endsOnScript(tip *timeline.Point) bool {
 
 // instructScheduler tells the scheduler which messages are delayed at the cursor.
 func (s *Session) instructScheduler() {
-	at := s.Time.Cursor()
+	at := s.Timeline.Cursor()
 	instructions := s.Inputs.InstructionsAt(at)
 
 	// Two branches may delay different messages at the same point. So when a branch is replayed, the delays are
@@ -153,19 +153,19 @@ func (s *Session) describeIdle() string {
 // isDelayed reports whether the message that a pattern names is delayed at the cursor. It is true if there is no such
 // message, which taking the step will explain.
 func (s *Session) isDelayed(pattern engine.Choice) bool {
-	w := s.Time.Cursor().World
+	w := s.Timeline.Cursor().World
 	c, err := w.Resolve(w.Spell(pattern))
 	return err != nil || s.Sim.Instructions().Delayed.Has(c)
 }
 
 // isRelease reports whether c delivers a message that was delayed before the last step.
 func (s *Session) isRelease(c engine.Choice) bool {
-	return c.Verb == engine.DeliverMsg && delay.After(s.Time.Cursor()).Has(c)
+	return c.Verb == engine.DeliverMsg && delay.After(s.Timeline.Cursor()).Has(c)
 }
 
 // withoutDelayed returns the steps that are possible in turn from the cursor if no delayed message is delivered.
 func (s *Session) withoutDelayed(steps []engine.Choice) (others []engine.Choice) {
-	w, delayed := s.Time.Cursor().World, s.Sim.Instructions().Delayed
+	w, delayed := s.Timeline.Cursor().World, s.Sim.Instructions().Delayed
 	for _, c := range steps {
 		if c.Verb == engine.DeliverMsg && delayed.Has(c) {
 			continue

@@ -8,7 +8,7 @@
 //
 // Suppose that the user opens a scenario, takes four steps, drops a message, and undoes that.
 //
-//   - [Session.Step] takes each step from the script. It becomes a point of the timeline, Session.Time.
+//   - [Session.Step] takes each step from the script. It becomes a point of the timeline, Session.Timeline.
 //   - [Session.Inject] checks that the drop is allowed, and adds it as a child of step 4. The [Journal] gets
 //     its line, and Session.Inputs notes that the user has caused it.
 //   - Further steps play the rest of the script as a what-if, without the lost message; see package whatif.

@@ -15,7 +15,7 @@ const msgTrimOver = "The trimmed part ends here: {play} plays on."
 // if it is at that of a what-if. Otherwise it returns action.Done.
 func (s *Session) Ending() action.Kind {
 	switch {
-	case s.endsRecording(s.Time.Cursor()):
+	case s.endsRecording(s.Timeline.Cursor()):
 		return action.RecordingOver
 	case s.isWhatIfOver():
 		return action.WhatIfOver
@@ -25,7 +25,7 @@ func (s *Session) Ending() action.Kind {
 
 // isWhatIfOver reports whether a what-if has no step left, and the user has not gone on from it.
 func (s *Session) isWhatIfOver() bool {
-	at := s.Time.Cursor()
+	at := s.Timeline.Cursor()
 	switch {
 	case !s.isWhatIf() || s.HasStepsToReplay():
 		return false
@@ -38,8 +38,8 @@ func (s *Session) isWhatIfOver() bool {
 // endsRecording reports whether p is the last step of a viewed recording's trim, or of one of its endings. It is not
 // if the viewer has added a step, a request or a delay there, or has undone the next step.
 func (s *Session) endsRecording(p *timeline.Point) bool {
-	isAtEnding := p == s.Time.Cursor() && p.Parent != nil && s.History.IsAtEnding() && !s.isAtFailure()
-	return s.Viewed && !s.Free && isAtEnding && len(withoutFileInputs(s.Inputs.PendingAt(p).Lines)) == 0
+	isAtEnding := p == s.Timeline.Cursor() && p.Parent != nil && s.History.IsAtEnding() && !s.isAtFailure()
+	return s.IsViewingRecording && !s.InSandbox && isAtEnding && len(withoutFileInputs(s.Inputs.PendingAt(p).Lines)) == 0
 }
 
 func (s *Session) endsTrim(p *timeline.Point) bool {
@@ -55,7 +55,7 @@ func (s *Session) findEndOfReplay(p *timeline.Point) action.Result {
 		return resultOf(action.RecordingOver)
 	case s.endsTrim(p):
 		return action.Report(msgTrimOver)
-	case s.Replay && !s.Viewed && p == s.Time.Cursor() && s.History.IsAtEnding() && !s.HasNextStop():
+	case s.Replay && !s.IsViewingRecording && p == s.Timeline.Cursor() && s.History.IsAtEnding() && !s.HasNextStop():
 		return resultOf(action.ScriptOver)
 	}
 	return action.Result{}

@@ -18,15 +18,15 @@ func ExampleOpen() {
 	s.Begin()
 	for range 2 {
 		s.Forward()
-		fmt.Println(s.Time.Cursor().Choice.Line())
+		fmt.Println(s.Timeline.Cursor().Choice.Line())
 	}
 
 	s.Back()
 	if _, problem := s.Execute("crash A1"); problem != "" {
 		log.Fatal(problem)
 	}
-	fmt.Println(s.Time.Cursor().Choice.Line())
-	fmt.Println("branches:", len(s.Time.Branches()))
+	fmt.Println(s.Timeline.Cursor().Choice.Line())
+	fmt.Println("branches:", len(s.Timeline.Branches()))
 	fmt.Println("left the script:", s.HasLeftScript())
 	// Output:
 	// call P1 propose pear

@@ -15,13 +15,13 @@ const msgOpensSandbox = "The scenario does not include this fault, so this is fr
 // Inject takes the fault c for the user, and returns a message. If the scenario's fault model does not allow c, a
 // lesson or an exercise refuses it. Any other run takes it anyway, and switches to the sandbox if necessary.
 func (s *Session) Inject(c engine.Choice) string {
-	w := s.Time.Cursor().World
+	w := s.Timeline.Cursor().World
 	if err := w.Legal(c); err != nil {
 		return err.Error()
 	}
 	fault, _ := w.Resolve(c) // fills in omitted details, which cannot fail for a legal choice
 
-	faultModel := s.Menu()
+	faultModel := s.FaultModel()
 	mayCrashClients := s.IsTimed() && outlook.FindStakes(w) != nil // otherwise they are outside the system, even in the sandbox
 	switch {
 	case s.isAllowedByModel(&faultModel, fault):
@@ -38,11 +38,11 @@ func crashesClient(sys *engine.System, c engine.Choice) bool {
 }
 
 // takeFaultOutsideModel takes a fault that the scenario's fault model does not allow, and returns a message. If
-// necessary it turns on the sandbox (s.Free), and says so unless the step has a message of its own.
+// necessary it turns on the sandbox (s.InSandbox), and says so unless the step has a message of its own.
 func (s *Session) takeFaultOutsideModel(fault engine.Choice) string {
 	notice := ""
 	if s.needsSandboxForFault() {
-		s.Free = true
+		s.InSandbox = true
 		notice = msgOpensSandbox
 	}
 	return cmp.Or(s.Take(fault).Text, notice)
@@ -55,10 +55,10 @@ func (s *Session) isAllowedByModel(model *engine.Menu, fault engine.Choice) bool
 	return s.isOffered(model, fault) || isAllowedPartition
 }
 
-// needsSandboxForFault reports whether the sandbox (s.Free) must be turned on for a fault that the scenario does not
+// needsSandboxForFault reports whether the sandbox (s.InSandbox) must be turned on for a fault that the scenario does not
 // allow. Simulated time and what-ifs are the user's own experiments, so they lift the scenario's limits too.
 func (s *Session) needsSandboxForFault() bool {
-	if s.Free || s.IsTimed() || s.isWhatIf() {
+	if s.InSandbox || s.IsTimed() || s.isWhatIf() {
 		return false
 	}
 
@@ -70,7 +70,7 @@ func (s *Session) needsSandboxForFault() bool {
 // a lesson or an exercise.
 func (s *Session) RestrictsFaults() bool {
 	l := &s.Script.Head.Lesson
-	return (l.ID != "" || l.Goal != "") && !s.Free && !s.IsTimed()
+	return (l.ID != "" || l.Goal != "") && !s.InSandbox && !s.IsTimed()
 }
 
 // CanCrash reports whether a host may be crashed in any run. One that runs only clients may not, as clients are
@@ -84,12 +84,12 @@ func runsServer(sys *engine.System, host engine.HostID) bool {
 
 // explainDenial explains why the fault model does not offer the legal fault c.
 func (s *Session) explainDenial(c engine.Choice, menu *engine.Menu) string {
-	sys := s.Time.Cursor().World.System()
+	sys := s.Timeline.Cursor().World.System()
 	if c.Verb == engine.CrashHost && !CanCrash(sys, engine.HostID(c.From)) {
 		return fmt.Sprintf(msgNoClientCrash, sys.Protocol().NodeName(c.From))
 	}
 	var spent []string
-	for p := s.Time.Cursor(); p.Parent != nil; p = p.Parent {
+	for p := s.Timeline.Cursor(); p.Parent != nil; p = p.Parent {
 		if p.Choice.Verb == c.Verb {
 			spent = append([]string{fmt.Sprintf("%s in step %d", p.State().Protocol().Named(p.Choice.Line()), p.Step)}, spent...)
 		}
@@ -109,7 +109,7 @@ func (s *Session) isOffered(menu *engine.Menu, c engine.Choice) bool {
 	if next, ok := s.scriptedChoice(); ok && next == c {
 		return true
 	}
-	choices := s.Time.Cursor().World.Enabled(menu, nil)
+	choices := s.Timeline.Cursor().World.Enabled(menu, nil)
 	if c.Verb == engine.CutLink {
 		swapped := c
 		swapped.From, swapped.To = c.To, c.From
@@ -130,13 +130,13 @@ func (s *Session) DropOrDuplicate(c engine.Choice, how engine.Verb) string {
 // ToggleCrash crashes the host of node, or restarts it if it is down. If the only crash offered also
 // loses the disk, that one is taken.
 func (s *Session) ToggleCrash(node engine.NodeID) string {
-	w := s.Time.Cursor().World
+	w := s.Timeline.Cursor().World
 	host := w.System().HostOf(node)
 	if !w.HostUp(host) {
 		return s.Take(engine.Choice{Verb: engine.RestartHost, From: engine.NodeID(host)}).Text
 	}
 	c := engine.Choice{Verb: engine.CrashHost, From: engine.NodeID(host)}
-	if menu := s.Menu(); !s.isOffered(&menu, c) {
+	if menu := s.FaultModel(); !s.isOffered(&menu, c) {
 		same := func(o engine.Choice) bool { return o.Verb == c.Verb && o.From == c.From }
 		if offers := w.Enabled(&menu, nil); slices.ContainsFunc(offers, same) {
 			c = offers[slices.IndexFunc(offers, same)]
@@ -150,7 +150,7 @@ func (s *Session) ToggleCut(m engine.Choice) string {
 	if m.Verb != engine.DeliverMsg {
 		return msgNoLink
 	}
-	w := s.Time.Cursor().World
+	w := s.Timeline.Cursor().World
 	from, to := w.System().HostOf(m.From), w.System().HostOf(m.To)
 	c := engine.Choice{Verb: engine.CutLink, From: engine.NodeID(from), To: engine.NodeID(to)}
 	if w.Cut(from, to) || w.Cut(to, from) {
@@ -166,19 +166,19 @@ func (s *Session) ToggleCut(m engine.Choice) string {
 }
 
 // OffersDrop reports whether the fault model allows message loss and a message is in flight.
-func (s *Session) OffersDrop() bool { return s.Menu().Drops != 0 && !s.isNetworkEmpty() }
+func (s *Session) OffersDrop() bool { return s.FaultModel().Drops != 0 && !s.isNetworkEmpty() }
 
 // OffersCut reports whether the fault model allows cutting links and a message is in flight.
-func (s *Session) OffersCut() bool { return s.Menu().Cuts != 0 && !s.isNetworkEmpty() }
+func (s *Session) OffersCut() bool { return s.FaultModel().Cuts != 0 && !s.isNetworkEmpty() }
 
 // OffersCrash reports whether the fault model allows a crash or a restart at the cursor.
 func (s *Session) OffersCrash() bool {
 	if !s.Lesson.IsInExercise() {
-		return s.Menu().Crashes != 0
+		return s.FaultModel().Crashes != 0
 	}
 	m := s.Lesson.exercise.set.Menu()
-	crashes, _, _, _ := s.Time.Cursor().World.Offering(m).FaultsLeft()
+	crashes, _, _, _ := s.Timeline.Cursor().World.Offering(m).FaultsLeft()
 	return crashes != 0 || (m.Crashes != 0 && !m.NoRepair) // or a host can restart
 }
 
-func (s *Session) isNetworkEmpty() bool { return len(s.Time.Cursor().World.Flight()) == 0 }
+func (s *Session) isNetworkEmpty() bool { return len(s.Timeline.Cursor().World.Flight()) == 0 }

@@ -18,12 +18,12 @@ func TestCrashTakesTheOfferedKind(t *testing.T) {
 		}
 		s.Begin()
 		s.PlayTo(l.Exercise().Head.Lesson.Begins)
-		for _, node := range s.Time.Cursor().World.System().Nodes() {
+		for _, node := range s.Timeline.Cursor().World.System().Nodes() {
 			if string(node.ID) == want[6:8] {
 				s.ToggleCrash(node.ID)
 			}
 		}
-		if got := s.Time.Cursor().Choice.Line(); got != want {
+		if got := s.Timeline.Cursor().Choice.Line(); got != want {
 			t.Errorf("%s: got %s, want %s", lesson, got, want)
 		}
 	}
@@ -44,7 +44,7 @@ func TestInjectAcceptsDisplayNames(t *testing.T) {
 	}
 
 	msg = s.Inject(engine.Choice{Verb: engine.CrashHost, From: "Oslo"})
-	if s.Time.Cursor().World.HostUp("dev1") {
+	if s.Timeline.Cursor().World.HostUp("dev1") {
 		t.Errorf("crash of a server: got %q with dev1 up, want dev1 down", msg)
 	}
 }

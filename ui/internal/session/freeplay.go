@@ -14,10 +14,10 @@ import (
 	"synod/ui/internal/session/whatif"
 )
 
-// Play returns a session with an unscripted cluster of the named protocol or real system, such as "raft" or "etcd", in
+// OpenFreePlay returns a session with an unscripted cluster of the named protocol or real system, such as "raft" or "etcd", in
 // simulated time. All faults are allowed, and clients issue requests by themselves. overrides changes the default
 // settings for free play, in the notation of Script.Under. Call Begin to start the session.
-func Play(protocol, overrides string, seed uint64, protocols script.Registry) (*Session, error) {
+func OpenFreePlay(protocol, overrides string, seed uint64, protocols script.Registry) (*Session, error) {
 	defaults, err := defaultCluster(protocol, protocols)
 	if err != nil {
 		return nil, err
@@ -42,7 +42,7 @@ func Play(protocol, overrides string, seed uint64, protocols script.Registry) (*
 	}
 
 	// The overrides may have removed nodes. Keep only the display names of those that exist.
-	s.Script.Head.Config.Names = s.Time.Cursor().World.System().Config().Names
+	s.Script.Head.Config.Names = s.Timeline.Cursor().World.System().Config().Names
 
 	s.Sim.Seed = seed
 	s.Sim.Clients = true
@@ -105,15 +105,15 @@ func unlimitedMenuWithoutTicks(m engine.Menu) engine.Menu {
 // line goes on with timed steps, those are replayed first. Such a run can grow without limit, so the timeline may
 // from now on evict the World of points far from the cursor.
 func (s *Session) HandToScheduler() {
-	s.Inputs.RunsOnFrom = s.Time.Cursor()
-	s.Time.EnableEviction()
+	s.Inputs.RunsOnFrom = s.Timeline.Cursor()
+	s.Timeline.EnableEviction()
 	s.markViewChanged()
 }
 
 // knownStep returns the timing of the next step, and reports whether that step is already determined. If it is not,
 // the scheduler is free to choose one.
 func (s *Session) knownStep() (timing timeline.Timing, isDetermined bool) {
-	at := s.Time.Cursor()
+	at := s.Timeline.Cursor()
 
 	// A step that the run has is replayed. But a user who has switched to simulated time here wants a timed step, so the
 	// scheduler replaces an untimed one, and a jump.
@@ -127,7 +127,7 @@ func (s *Session) knownStep() (timing timeline.Timing, isDetermined bool) {
 
 	// After the user's fault, the rest of the script plays on as a what-if.
 	if s.hasWhatIfStep() {
-		whatIfStep, _ := s.Inputs.Upcoming(at)
+		whatIfStep, _ := s.Inputs.PeekNextStep(at)
 		return whatIfStep.Timing, true
 	}
 
@@ -138,14 +138,14 @@ func (s *Session) knownStep() (timing timeline.Timing, isDetermined bool) {
 
 // simulationStartsAtCursor reports whether the user has left the script at the cursor, to let the scheduler continue
 // the run in simulated time.
-func (s *Session) simulationStartsAtCursor() bool { return s.Time.Cursor() == s.Inputs.RunsOnFrom }
+func (s *Session) simulationStartsAtCursor() bool { return s.Timeline.Cursor() == s.Inputs.RunsOnFrom }
 
 // IsTimed reports whether the run is in simulated time at the cursor, so that Sim.Frame describes it
 // and the user's choices are taken at the present moment.
 func (s *Session) IsTimed() bool {
 	nextTiming, isNextStepKnown := s.knownStep()
 	isNextStepTimed := isNextStepKnown && nextTiming.Timed() // as at the start of a recorded simulation
-	wasLastStepTimed := s.Time.Cursor().Timing.Timed()
+	wasLastStepTimed := s.Timeline.Cursor().Timing.Timed()
 	return isNextStepTimed || wasLastStepTimed || s.simulationStartsAtCursor()
 }
 
@@ -168,7 +168,7 @@ func (s *Session) Elapse(d time.Duration) (result action.Result, on bool) {
 
 // ElapseUntil is like Elapse, but no more time passes after a step at which stop returns true.
 func (s *Session) ElapseUntil(d time.Duration, stop func() bool) (result action.Result, on bool) {
-	s.Time.EnableEviction()
+	s.Timeline.EnableEviction()
 	for {
 		timing, scheduled := s.nextTiming()
 		left := s.Sim.Until(timing)
@@ -176,9 +176,9 @@ func (s *Session) ElapseUntil(d time.Duration, stop func() bool) (result action.
 			s.Sim.Pass(d)
 			return resultOf(action.Done), true
 		}
-		before := s.Time.Cursor()
+		before := s.Timeline.Cursor()
 		result, on = s.Autoplay()
-		if !on || s.Time.Cursor() == before || stop() {
+		if !on || s.Timeline.Cursor() == before || stop() {
 			return result, on
 		}
 		d -= left
@@ -224,10 +224,10 @@ func (s *Session) takeScheduled() (msg string, ok bool) {
 
 	e, deferredKey := s.Sim.DeferKey(e)
 	msg, ok = s.takeStep(e.Choice, e.Timing, whatif.Scheduler)
-	s.Inputs.SetDeferredKey(s.Time.Cursor(), deferredKey)
+	s.Inputs.SetDeferredKey(s.Timeline.Cursor(), deferredKey)
 
 	// Retaking a step brings back the steps that once followed it. They may include an undone fault, so drop them.
-	s.History.EndLine()
+	s.History.TruncateLine()
 	s.instructScheduler()
 	if ok && msg == "" {
 		msg = s.issueQueued() // the step may have made a client idle
@@ -283,7 +283,7 @@ func (s *Session) HandToSchedulerIfUnscripted() bool {
 	switch {
 	case s.IsTimed():
 		return true
-	case s.Lesson.IsInExercise() && !s.Free, !s.Free && (known || s.Lesson.HasOpenQuestion() || s.Lesson.HasDeferredQuestion()):
+	case s.Lesson.IsInExercise() && !s.InSandbox, !s.InSandbox && (known || s.Lesson.HasOpenQuestion() || s.Lesson.HasDeferredQuestion()):
 		return false
 	}
 	s.HandToScheduler()
@@ -295,7 +295,7 @@ func (s *Session) HandToSchedulerIfUnscripted() bool {
 func (s *Session) takeTimedChoice(c engine.Choice, author whatif.Author) (msg string) {
 	s.revealRecording()
 	oldTiming, isNextStepKnown := s.knownStep()
-	next := s.Time.Next()
+	next := s.Timeline.Next()
 
 	isSameAsBefore := isNextStepKnown && next != nil && next.Choice == c
 	if isSameAsBefore {

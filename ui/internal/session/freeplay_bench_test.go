@@ -25,7 +25,7 @@ func playLong(t testing.TB, config string) cluster {
 	s.Journal.Start("test", "test", func() (*os.File, error) { return os.CreateTemp(dir, "") })
 	t.Cleanup(func() { s.Finish() })
 	s.HandToScheduler()
-	s.Sim.Clients, s.Sim.Loss, s.Lesson.Hushed = true, 0.02, true
+	s.Sim.Clients, s.Sim.Loss, s.Lesson.MutesViolations = true, 0.02, true
 	return cluster{s, t}
 }
 
@@ -39,7 +39,7 @@ func (c cluster) takeSteps(n int) {
 		}
 	}
 	for range n {
-		if step := c.Time.Cursor().Step; step%1000 == 500 || step%1000 == 700 {
+		if step := c.Timeline.Cursor().Step; step%1000 == 500 || step%1000 == 700 {
 			c.ToggleCrash(servers[step/1000%len(servers)])
 		} else if result, on := c.Autoplay(); !on {
 			c.t.Fatalf("the run paused at step %d: %s", step, result.Text)

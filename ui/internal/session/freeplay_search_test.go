@@ -9,7 +9,7 @@ import (
 )
 
 // walkToAnswer answers a query, and steps through the run that it finds.
-func (c cluster) walkToAnswer(search func() Answered, err error) (lastMsg string) {
+func (c cluster) walkToAnswer(search func() SearchResult, err error) (lastMsg string) {
 	c.t.Helper()
 	if err != nil {
 		c.t.Fatal(err)
@@ -18,10 +18,10 @@ func (c cluster) walkToAnswer(search func() Answered, err error) (lastMsg string
 	if err != nil || !c.Inquiry.OffersFoundRun() {
 		c.t.Fatalf("answer = %q, %v; want a run", answer.Short, err)
 	}
-	for c.Inquiry.AddFoundRun(); c.Time.Next() != nil; {
+	for c.Inquiry.AddFoundRun(); c.Timeline.Next() != nil; {
 		c.Forward()
 	}
-	return c.DescribeViolation(c.Time.Cursor())
+	return c.DescribeViolation(c.Timeline.Cursor())
 }
 
 func TestSearchFromFreePlayUsesTheClientsRequests(t *testing.T) {
@@ -34,7 +34,7 @@ func TestSearchFromFreePlayUsesTheClientsRequests(t *testing.T) {
 
 func TestSearchFromALongRunOpensABranchThatRunsOn(t *testing.T) {
 	c := play(t, "raft servers=3", 1)
-	for c.Time.Cursor().Step < 3*timeline.Window {
+	for c.Timeline.Cursor().Step < 3*timeline.Window {
 		c.run(10)
 	}
 	c.do("crash " + string(c.leader()))

@@ -25,7 +25,7 @@ type cluster struct {
 func play(t testing.TB, config string, seed uint64) cluster {
 	t.Helper()
 	name, overrides, _ := strings.Cut(config, " ")
-	s, err := Play(name, overrides, seed, presets.Protocols())
+	s, err := OpenFreePlay(name, overrides, seed, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -54,13 +54,13 @@ func openScript(t testing.TB, parsed *script.Script) cluster {
 	return cluster{s, t}
 }
 
-func (c cluster) world() *engine.World { return c.Time.Cursor().World }
+func (c cluster) world() *engine.World { return c.Timeline.Cursor().World }
 
 // run lets seconds pass, and fails if the run pauses, as it does at a violation.
 func (c cluster) run(seconds float64) {
 	c.t.Helper()
 	if msg, on := c.Elapse(time.Duration(seconds * float64(time.Second))); !on {
-		c.t.Fatalf("seed %d: the run paused at step %d: %s", c.Sim.Seed, c.Time.Cursor().Step, msg.Text)
+		c.t.Fatalf("seed %d: the run paused at step %d: %s", c.Sim.Seed, c.Timeline.Cursor().Step, msg.Text)
 	}
 }
 
@@ -80,7 +80,7 @@ func (c cluster) do(lines ...string) {
 
 // count returns the number of steps after step since whose line starts with prefix.
 func (c cluster) count(since int, prefix string) (n int) {
-	for p := c.Time.Cursor(); p.Step > since; p = p.Parent {
+	for p := c.Timeline.Cursor(); p.Step > since; p = p.Parent {
 		if strings.HasPrefix(p.Choice.Line(), prefix) {
 			n++
 		}
@@ -162,7 +162,7 @@ func forEachCluster(t *testing.T, test func(t *testing.T, name string, c cluster
 			for seed := range testenv.Pick[uint64](1, 3) {
 				name, _, _ := strings.Cut(config, " ")
 				c := play(t, config, seed+1)
-				c.Lesson.Hushed = strings.HasPrefix(name, "naive") // they are wrong by design
+				c.Lesson.MutesViolations = strings.HasPrefix(name, "naive") // they are wrong by design
 				test(t, name, c)
 			}
 		})
@@ -175,7 +175,7 @@ func TestHealthyClusterServesRequests(t *testing.T) {
 			c.wantProgress(1, 60)
 			c.run(60)
 			if name != "naive-paxos" && !c.IsIdle() {
-				t.Errorf("the cluster is still busy at step %d, want it idle after its decision", c.Time.Cursor().Step)
+				t.Errorf("the cluster is still busy at step %d, want it idle after its decision", c.Timeline.Cursor().Step)
 			}
 			return
 		}
@@ -222,17 +222,17 @@ func TestKilledNodeStaysDeadAndIsReplaced(t *testing.T) {
 func TestRecordingReplaysWithItsTiming(t *testing.T) {
 	forEachCluster(t, func(t *testing.T, _ string, c cluster) {
 		host := string(c.world().System().Hosts()[1])
-		c.Sim.Loss, c.Lesson.Hushed = 0.1, true
+		c.Sim.Loss, c.Lesson.MutesViolations = 0.1, true
 		c.run(6.5)
 		c.do("crash " + host)
 		c.Sim.Latency /= 2
 		c.run(4)
-		c.Seek(c.Time.Cursor().Step - 1)
+		c.Seek(c.Timeline.Cursor().Step - 1)
 		c.do("partition " + host)
 		c.run(5)
 
 		replay := openText(t, c.Journal.Text())
-		replay.Replay, replay.Lesson.Hushed = true, true
+		replay.Replay, replay.Lesson.MutesViolations = true, true
 		for replay.NextUnrevealedMove() != nil {
 			if msg, on := replay.Elapse(70 * time.Millisecond); !on && msg.Text != MsgScriptOver {
 				t.Fatalf("the replay paused: %s", msg.Text)
@@ -280,32 +280,32 @@ func TestRewindRestoresThePictureAndReplays(t *testing.T) {
 	c := play(t, "raft", 1)
 	c.run(15)
 	c.Forward()
-	at, want := c.Time.Cursor(), describeFrame(c)
+	at, want := c.Timeline.Cursor(), describeFrame(c)
 	c.run(60)
-	tip := c.Time.Cursor()
+	tip := c.Timeline.Cursor()
 	c.Jump(at)
 	if !reflect.DeepEqual(describeFrame(c), want) {
 		t.Errorf("frame after the rewind = %v, want %v", describeFrame(c), want)
 	}
 	c.run(60)
-	if c.Time.Cursor() != tip || len(c.Time.Branches()) != 1 {
-		t.Errorf("running on ends at %s, want the old tip %s", c.Time.Cursor().ID(), tip.ID())
+	if c.Timeline.Cursor() != tip || len(c.Timeline.Branches()) != 1 {
+		t.Errorf("running on ends at %s, want the old tip %s", c.Timeline.Cursor().ID(), tip.ID())
 	}
 	c.Jump(at)
 	c.do("crash S1")
 	c.run(1)
-	if c.Time.Cursor().Branch.Name != "b" {
-		t.Errorf("branch after a new choice = %s, want b", c.Time.Cursor().Branch.Name)
+	if c.Timeline.Cursor().Branch.Name != "b" {
+		t.Errorf("branch after a new choice = %s, want b", c.Timeline.Cursor().Branch.Name)
 	}
 }
 
 func TestLongRunEvictsStatesAndStillRewinds(t *testing.T) {
 	c := playLong(t, "raft servers=3")
 	c.takeSteps(321)
-	at, fingerprint, frame := c.Time.Cursor(), c.world().Fingerprint(), describeFrame(c)
+	at, fingerprint, frame := c.Timeline.Cursor(), c.world().Fingerprint(), describeFrame(c)
 	c.takeSteps(4 * timeline.Window)
 	if at.World != nil {
-		t.Fatalf("step %d still has its state at step %d, want it evicted", at.Step, c.Time.Cursor().Step)
+		t.Fatalf("step %d still has its state at step %d, want it evicted", at.Step, c.Timeline.Cursor().Step)
 	}
 	replay := openText(t, c.Journal.Text())
 	if msg := replay.PlayTo(AtEnd); msg != "" || !reflect.DeepEqual(describeFrame(replay), describeFrame(c)) {
@@ -454,13 +454,13 @@ func TestAutoplayKeepsFaultsAndIssuesNoRequests(t *testing.T) {
 		c := openScript(t, p.Script)
 		c.Forward()
 		c.do(strings.Split(fault, ";")...)
-		since := c.Time.Cursor().Step
+		since := c.Timeline.Cursor().Step
 		for range 100 {
 			c.Autoplay()
 		}
 		for _, verb := range []string{"restart", "heal", "call"} {
-			if n := c.count(since, verb); n > 0 || c.Time.Cursor().Step == since {
-				t.Errorf("%s: %d of %d steps are '%s', want none", name, n, c.Time.Cursor().Step-since, verb)
+			if n := c.count(since, verb); n > 0 || c.Timeline.Cursor().Step == since {
+				t.Errorf("%s: %d of %d steps are '%s', want none", name, n, c.Timeline.Cursor().Step-since, verb)
 			}
 		}
 	}
@@ -470,13 +470,13 @@ func TestEveryScenarioRunsOn(t *testing.T) {
 	for _, p := range samplePresets(t, 48) {
 		c := openScript(t, p.Script)
 		c.PlayTo(AtEnd)
-		c.Seek(c.Time.Cursor().Step / 2)
-		from := c.Time.Cursor()
+		c.Seek(c.Timeline.Cursor().Step / 2)
+		from := c.Timeline.Cursor()
 		c.HandToScheduler()
-		c.Sim.Clients, c.Lesson.Hushed = true, true
+		c.Sim.Clients, c.Lesson.MutesViolations = true, true
 		c.run(20)
 		untimed := func(q *timeline.Point) bool { return !q.Timing.Timed() }
-		if slices.ContainsFunc(c.Time.Cursor().Line()[from.Step+1:], untimed) {
+		if slices.ContainsFunc(c.Timeline.Cursor().Line()[from.Step+1:], untimed) {
 			t.Errorf("%s follows its script, want it to run on in simulated time", p.Name)
 		}
 		c.History.LogCursor()
@@ -489,7 +489,7 @@ func TestEveryScenarioRunsOn(t *testing.T) {
 
 func TestPlayRejectsUnknownNames(t *testing.T) {
 	for _, c := range [][3]string{{"rafd", "", "expected 'raft'"}, {"raft", "server=3", "expected 'servers'"}} {
-		if _, err := Play(c[0], c[1], 1, presets.Protocols()); err == nil || !strings.Contains(err.Error(), c[2]) {
+		if _, err := OpenFreePlay(c[0], c[1], 1, presets.Protocols()); err == nil || !strings.Contains(err.Error(), c[2]) {
 			t.Errorf("Play(%q, %q) = %v, want an error with %q", c[0], c[1], err, c[2])
 		}
 	}

@@ -19,9 +19,9 @@ func (s *Session) IsScripted(p *timeline.Point) bool { return s.Inputs.IsScripte
 // inputsAtCursor returns the inputs that a new step at the cursor builds on. After a rewind, these are the inputs of
 // the next step on the line.
 func (s *Session) inputsAtCursor() []script.Entry {
-	next := s.Time.Next()
+	next := s.Timeline.Next()
 	if next == nil {
-		return s.Inputs.PendingAt(s.Time.Cursor()).Lines
+		return s.Inputs.PendingAt(s.Timeline.Cursor()).Lines
 	}
 
 	before := s.Inputs.PendingBefore(next)
@@ -34,9 +34,9 @@ func (s *Session) inputsAtCursor() []script.Entry {
 // addInputs adds inputs of the user at the cursor, and ends the line there: any later steps were taken without them.
 func (s *Session) addInputs(leavesScript bool, added ...script.Entry) {
 	s.revealRecording()
-	at, lines := s.Time.Cursor(), s.inputsAtCursor()
+	at, lines := s.Timeline.Cursor(), s.inputsAtCursor()
 	leavesScript = leavesScript || s.Inputs.PendingAt(at).LeavesScript
-	s.History.EndLine()
+	s.History.TruncateLine()
 	s.Journal.ensureFile()
 
 	for _, e := range added {
@@ -66,7 +66,7 @@ func (s *Session) setInputs(p *timeline.Point, lines []script.Entry, leavesScrip
 // abandonInputsAfter is called when the user acts at p. It gives up the inputs at later points that no step has
 // followed, or they would take effect if the new course reached their point. Only the script's next step keeps its own.
 func (s *Session) abandonInputsAfter(p *timeline.Point) {
-	if !slices.Contains(s.Inputs.DiscardPendingAfter(p), s.Furthest()) {
+	if !slices.Contains(s.Inputs.DiscardPendingAfter(p), s.LastRevealedPoint()) {
 		return
 	}
 
@@ -74,14 +74,14 @@ func (s *Session) abandonInputsAfter(p *timeline.Point) {
 		s.playedInputs = nil
 	}
 	if s.playedInputs != nil {
-		s.Inputs.SetInputs(s.Sim, s.Furthest(), s.playedInputs, false)
+		s.Inputs.SetInputs(s.Sim, s.LastRevealedPoint(), s.playedInputs, false)
 	}
 }
 
 // withLatencyKey returns a delay or a request of the user with the key that is pending at the cursor. A fault that was
 // undone there has selected the table of random latencies, and a copy may leave that fault out.
 func (s *Session) withLatencyKey(input script.Entry) script.Entry {
-	at := s.Time.Cursor()
+	at := s.Timeline.Cursor()
 	if input.Author != script.You || at.Timing.Keyed != "" {
 		return input
 	}
@@ -90,7 +90,7 @@ func (s *Session) withLatencyKey(input script.Entry) script.Entry {
 
 // scriptInputsAt returns the inputs that the script has made at p for a step that it has yet to take.
 func (s *Session) scriptInputsAt(p *timeline.Point) []script.Entry {
-	if p != s.Furthest() {
+	if p != s.LastRevealedPoint() {
 		return nil
 	}
 	return s.playedInputs
@@ -120,7 +120,7 @@ func (s *Session) recordStep(p *timeline.Point, author whatif.Author) {
 	isWrittenAgain := s.History.Doc().Keeps(p) && !p.IsConcealed() && (givesUpKey || s.Inputs.HasStaleQueue(p))
 
 	// In the sandbox the user picks every step, so a step there ends a what-if.
-	inputs := s.Inputs.Note(p, author, !s.Free)
+	inputs := s.Inputs.RecordStep(p, author, !s.InSandbox)
 	if s.Inputs.AuthorOf(p) == whatif.User {
 		s.abandonInputsAfter(p.Parent)
 	}

@@ -27,18 +27,18 @@ type Inquiry struct {
 }
 
 func newInquiry(s *Session) *Inquiry {
-	return &Inquiry{session: s, loops: map[*timeline.Point]*timeline.Point{}, debug: debugger.New(s.Time, s.Script.Head.Never)}
+	return &Inquiry{session: s, loops: map[*timeline.Point]*timeline.Point{}, debug: debugger.New(s.Timeline, s.Script.Head.Never)}
 }
 
 // findRun returns the run to the tip of the named branch or to the named point, or nil if there is
 // neither.
 func (in *Inquiry) findRun(name string) []*timeline.Point {
-	for _, b := range in.session.Time.Branches() {
+	for _, b := range in.session.Timeline.Branches() {
 		if b.Name == name {
 			return b.Tip().Line()
 		}
 	}
-	if p := in.session.Time.Find(name); p != nil {
+	if p := in.session.Timeline.Find(name); p != nil {
 		return p.Line()
 	}
 	return nil
@@ -77,7 +77,7 @@ func (in *Inquiry) containsQuery(text string) bool {
 // nil if no fault of the user leads to the cursor.
 func (in *Inquiry) CompareWithoutFaults() *whatif.Comparison {
 	s := in.session
-	lastFault := s.LastIntervention().Compared()
+	lastFault := s.LastIntervention().ComparedPoint()
 	if lastFault == nil {
 		return nil
 	}
@@ -85,11 +85,11 @@ func (in *Inquiry) CompareWithoutFaults() *whatif.Comparison {
 	// In a reopened recording, what the user did after the fault belongs to the experiment, even if it has
 	// not been replayed yet.
 	s.playAhead(lastFault.Step + whatif.MaxRequestSteps)
-	return s.Inputs.Compare(s.Sim, s.Time)
+	return s.Inputs.Compare(s.Sim, s.Timeline)
 }
 
-// BranchEnds plays the script from its start, and yields at the end of each branch.
-func (in *Inquiry) BranchEnds(yield func() bool) {
+// VisitBranchEnds plays the script from its start, and yields at the end of each branch.
+func (in *Inquiry) VisitBranchEnds(yield func() bool) {
 	s := in.session
 	for s.Begin(); s.NextUnrevealedMove() != nil; s.FollowScript() {
 		if s.NextUnrevealedMove().Kind == script.Back && !yield() {

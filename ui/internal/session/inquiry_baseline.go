@@ -55,7 +55,7 @@ func (b baselineStep) creditUser(translated []script.Entry) []script.Entry {
 // inputs or the scheduler's steps follow from there. rest has the entries that the script had left.
 func (in *Inquiry) findDeparture() (departure *timeline.Point, rest []script.Entry) {
 	s := in.session
-	line := s.Time.Line()
+	line := s.Timeline.Line()
 	isInWhatIf := false
 	for _, p := range line {
 		next, inputs := successorOn(line, p), s.Inputs.PendingAt(p).Lines
@@ -132,7 +132,7 @@ func (in *Inquiry) translateBaseline(steps []baselineStep, start *engine.World, 
 		return in.translateWithScheduler(steps, start), nil
 	}
 
-	old := in.session.Time.Start().State()
+	old := in.session.Timeline.Start().State()
 	inOrder, err := translateInOrder(steps, old, start, nil)
 	if err != nil || mode == onlyOriginalSteps {
 		return inOrder, err
@@ -245,7 +245,7 @@ func (in *Inquiry) translateWithScheduler(steps []baselineStep, start *engine.Wo
 		entries = append(append(entries, b.delays...), b.step)
 	}
 	other := timeline.New(start)
-	visits, skipped := whatif.FollowOn(s.Sim.Fork(other.Start()), s.Sim.Fork(s.Time.Start()), entries)
+	visits, skipped := whatif.ReplayOnCluster(s.Sim.Fork(other.Start()), s.Sim.Fork(s.Timeline.Start()), entries)
 
 	t := &translation{stepsAfter: []int{0}, missing: map[int]bool{}, end: other.Start()}
 	for _, v := range visits {

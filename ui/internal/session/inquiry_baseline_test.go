@@ -42,7 +42,7 @@ func endOfVariant(t *testing.T, v *Variant) *timeline.Point {
 	if problem := s.PlayTo(AtEnd); problem != "" {
 		t.Fatalf("%s: %s", v.Change, problem)
 	}
-	return s.Time.Cursor()
+	return s.Timeline.Cursor()
 }
 
 func countViolations(p *timeline.Point) (n int) {
@@ -64,10 +64,10 @@ func TestVariantsFinishRequestsAndKeepViolations(t *testing.T) {
 		}
 
 		s := beginSession(t, p.Script)
-		for s.Time.Cursor().Step < s.LastStep() {
+		for s.Timeline.Cursor().Step < s.LastStep() {
 			s.FollowScript()
 		}
-		original := s.Time.Cursor().World
+		original := s.Timeline.Cursor().World
 
 		for _, cfg := range changesOf(original.System()) {
 			v, err := s.Inquiry.VariantUnder(cfg, presets.Protocols())
@@ -95,7 +95,7 @@ func TestVariantsFinishRequestsAndKeepViolations(t *testing.T) {
 
 func changeSettings(t *testing.T, old *Session, overrides string) *Session {
 	t.Helper()
-	cfg, err := script.Changed(old.Time.Cursor().World.System(), overrides)
+	cfg, err := script.Changed(old.Timeline.Cursor().World.System(), overrides)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -126,7 +126,7 @@ func playOut(s *Session) *engine.World {
 	for s.HasStepsToReplay() {
 		s.Step()
 	}
-	return s.Time.Cursor().World
+	return s.Timeline.Cursor().World
 }
 
 func TestStaleReadBecomesFreshWithALargerReadQuorum(t *testing.T) {
@@ -149,8 +149,8 @@ func TestFaultsStayTheUsersUnderOtherSettings(t *testing.T) {
 		want := old.LastIntervention().Noun
 
 		s := changeSettings(t, old, c.change)
-		if got := s.LastIntervention().Noun; got != want || s.Inquiry.CompareWithoutFaults() == nil || !s.HasStepsToReplay() || s.Time.Cursor().Name != "here" {
-			t.Errorf("%s: got %q to undo at %q, want %q at the mark, a comparison and more steps", c.scenario, got, s.Time.Cursor().Name, want)
+		if got := s.LastIntervention().Noun; got != want || s.Inquiry.CompareWithoutFaults() == nil || !s.HasStepsToReplay() || s.Timeline.Cursor().Name != "here" {
+			t.Errorf("%s: got %q to undo at %q, want %q at the mark, a comparison and more steps", c.scenario, got, s.Timeline.Cursor().Name, want)
 		}
 
 		s.Undo()
@@ -175,7 +175,7 @@ func TestFaultsStayTheUsersUnderOtherSettings(t *testing.T) {
 
 func TestRecordingResumesAfterItsScenarioIsReworded(t *testing.T) {
 	old := beginScenarioAt(t, "sloppy-quorum", "3")
-	recording, _ := script.Parse("", []byte(old.Journal.Whole()))
+	recording, _ := script.Parse("", []byte(old.Journal.CompleteText()))
 	recording.Head.From = "sloppy-quorum 0123456789abcdef"
 	for i := range recording.Entries {
 		if e := &recording.Entries[i]; isAnnotation(e) {
@@ -188,9 +188,9 @@ func TestRecordingResumesAfterItsScenarioIsReworded(t *testing.T) {
 		t.Fatal("got no script to resume")
 	}
 	s := beginSession(t, source)
-	s.Journal.Continue(recording)
-	if s.Time.Cursor().Step != 3 || s.LastStep() != old.LastStep() || s.Journal.Edits() > 0 {
-		t.Errorf("got step %d of %d with %d notes of the user, want 3 of %d and none", s.Time.Cursor().Step, s.LastStep(), s.Journal.Edits(), old.LastStep())
+	s.Journal.RestoreRecording(recording)
+	if s.Timeline.Cursor().Step != 3 || s.LastStep() != old.LastStep() || s.Journal.Edits() > 0 {
+		t.Errorf("got step %d of %d with %d notes of the user, want 3 of %d and none", s.Timeline.Cursor().Step, s.LastStep(), s.Journal.Edits(), old.LastStep())
 	}
 
 	first := slices.IndexFunc(recording.Entries, func(e script.Entry) bool { return e.Kind == script.Choose })
@@ -226,7 +226,7 @@ func TestDeliverAllAtThePromptLeavesDelayedMessagesOut(t *testing.T) {
 			t.Fatalf("%s: %s", line, problem)
 		}
 	}
-	if at := s.Time.Cursor(); at.Step != 4 || at.Choice.To != "A2" || s.LastIntervention().Noun != "release" {
+	if at := s.Timeline.Cursor(); at.Step != 4 || at.Choice.To != "A2" || s.LastIntervention().Noun != "release" {
 		t.Errorf("got %s as step %d, want the release to A2 as step 4", at.Choice.Line(), at.Step)
 	}
 }

@@ -13,7 +13,7 @@ type SecondQuestion struct {
 
 // OpenSecond returns the run to compare with: that of the script other, which is called words, or
 // else what words means to OpenNamed.
-func (in *Inquiry) OpenSecond(words string, other *script.Script, protocols script.Registry) (*Second, error) {
+func (in *Inquiry) OpenSecond(words string, other *script.Script, protocols script.Registry) (*SecondRun, error) {
 	if other == nil {
 		return in.OpenNamed(words, protocols)
 	}
@@ -21,8 +21,8 @@ func (in *Inquiry) OpenSecond(words string, other *script.Script, protocols scri
 }
 
 // Counterpart returns the point of the second run that is shown beside point p of the first.
-func (sec *Second) Counterpart(p *timeline.Point) *timeline.Point {
-	if right, _ := sec.Place(p); right != nil {
+func (sec *SecondRun) Counterpart(p *timeline.Point) *timeline.Point {
+	if right, _ := sec.LocateInMoments(p); right != nil {
 		return right
 	}
 	return sec.Pairs.At(p).Right
@@ -30,7 +30,7 @@ func (sec *Second) Counterpart(p *timeline.Point) *timeline.Point {
 
 // Narration returns the chapters and narration of the second run's script at p, up to the first
 // question that is not in answers, because what follows may give the answer away.
-func (sec *Second) Narration(p *timeline.Point, answers map[*script.Entry]int) (entries []*script.Entry) {
+func (sec *SecondRun) Narration(p *timeline.Point, answers map[*script.Entry]int) (entries []*script.Entry) {
 	for _, event := range sec.texts {
 		switch e := event.Entry; {
 		case event.Point != p:
@@ -45,7 +45,7 @@ func (sec *Second) Narration(p *timeline.Point, answers map[*script.Entry]int) (
 
 // ScriptTo returns a script with only the header, and the steps that lead to a point of the second run, with their
 // authors and inputs. It returns nil if that run does not begin at the start of a script.
-func (sec *Second) ScriptTo(p *timeline.Point) *script.Script {
+func (sec *SecondRun) ScriptTo(p *timeline.Point) *script.Script {
 	if sec.head == nil {
 		return nil
 	}
@@ -58,7 +58,7 @@ func (sec *Second) ScriptTo(p *timeline.Point) *script.Script {
 }
 
 // entriesFor returns the step to a point of the second run as a recording has it, after its inputs.
-func (sec *Second) entriesFor(p *timeline.Point) []script.Entry {
+func (sec *SecondRun) entriesFor(p *timeline.Point) []script.Entry {
 	if sec.account != nil {
 		return sec.account.EntriesFor(p)
 	}

@@ -19,14 +19,14 @@ import (
 	"synod/ui/internal/storage/runname"
 )
 
-// Second is a run that is compared with the session's run and stepped along with it.
-type Second struct {
-	Words string // what the user typed to select it; may be empty
-	Title string
-	Pairs *timeline.Pairs
-	Run   []*timeline.Point // its own steps; nil if it mirrors the choices of the first run
+// SecondRun is a run that is compared with the session's run and stepped along with it.
+type SecondRun struct {
+	Selector string // what the user typed to select it; may be empty
+	Title    string
+	Pairs    *timeline.Pairs
+	Points   []*timeline.Point // its own steps; nil if it mirrors the choices of the first run
 
-	Mine      []*timeline.Point // the first run's script, played out; set together with Moments
+	FirstRun  []*timeline.Point // the first run's script, played out; set together with Moments
 	Moments   []timeline.Moment // the steps at which the two runs line up; nil: align them step by step
 	Questions []SecondQuestion  // of its own script, in order
 	questions [2]comparisonQuestion
@@ -34,8 +34,8 @@ type Second struct {
 	head      *script.Head   // nil if its first point is not the start of a script
 
 	// One of these knows who has caused its steps.
-	doc     *rundoc.Doc     // of its own script
-	account *whatif.Account // of the first run
+	doc     *rundoc.Doc      // of its own script
+	account *whatif.InputLog // of the first run
 }
 
 // comparisonQuestion is the question that a scenario's header declares for comparisons, with the
@@ -68,8 +68,8 @@ func (a *comparisonQuestion) evalAt(p *timeline.Point) (question, answer string)
 
 // Compare returns the first question that the two runs answer differently at left and right.
 // call[i] returns the display name of a value in run i.
-func (sec *Second) Compare(left, right *timeline.Point, call [2]func(string) string) narrate.Comparison {
-	if sec.Run == nil && right.Step < left.Step && left.State().Protocol().Name != right.State().Protocol().Name {
+func (sec *SecondRun) Compare(left, right *timeline.Point, call [2]func(string) string) narrate.Comparison {
+	if sec.Points == nil && right.Step < left.Step && left.State().Protocol().Name != right.State().Protocol().Name {
 		no := narrate.Answer{Gist: narrate.Gist{Word: "no"}, Why: "Compare with one of its own scenarios instead."}
 		return narrate.Comparison{Question: "Can the protocol take these steps?",
 			Answers: [2]narrate.Answer{{Gist: narrate.Gist{Word: "yes"}}, no}}
@@ -77,16 +77,16 @@ func (sec *Second) Compare(left, right *timeline.Point, call [2]func(string) str
 
 	var sides [2]narrate.Side
 	for i, p := range [2]*timeline.Point{left, right} {
-		sides[i] = narrate.Side{Line: p.Line()[:p.Step+1], Call: call[i]}
-		sides[i].Asks, sides[i].Says = sec.questions[i].evalAt(p)
+		sides[i] = narrate.Side{Line: p.Line()[:p.Step+1], NameValue: call[i]}
+		sides[i].Question, sides[i].Answer = sec.questions[i].evalAt(p)
 	}
 	return narrate.Compare(sides)
 }
 
-// Ready returns, for each run that has reached the end of the current moment, the choice that it
+// WaitingChoices returns, for each run that has reached the end of the current moment, the choice that it
 // waits to take.
-func (sec *Second) Ready(left, right *timeline.Point) (out [2]string) {
-	_, at := sec.Place(left)
+func (sec *SecondRun) WaitingChoices(left, right *timeline.Point) (out [2]string) {
+	_, at := sec.LocateInMoments(left)
 	if at < 0 {
 		return out
 	}
@@ -105,10 +105,10 @@ func (sec *Second) Ready(left, right *timeline.Point) (out [2]string) {
 	return out
 }
 
-// Place returns the point of the second run that corresponds to p, and the index of the current
+// LocateInMoments returns the point of the second run that corresponds to p, and the index of the current
 // moment. It returns nil, -1 if there are no moments or p is off the script.
-func (sec *Second) Place(p *timeline.Point) (right *timeline.Point, moment int) {
-	if p.Step >= len(sec.Mine) || sec.Mine[p.Step].State().Fingerprint() != p.State().Fingerprint() {
+func (sec *SecondRun) LocateInMoments(p *timeline.Point) (right *timeline.Point, moment int) {
+	if p.Step >= len(sec.FirstRun) || sec.FirstRun[p.Step].State().Fingerprint() != p.State().Fingerprint() {
 		return nil, -1
 	}
 	for moment+1 < len(sec.Moments) && sec.Moments[moment+1].At[0] <= p.Step {
@@ -122,17 +122,17 @@ func (sec *Second) Place(p *timeline.Point) (right *timeline.Point, moment int) 
 	if moment+1 < len(sec.Moments) {
 		to = min(to, sec.Moments[moment+1].At[1])
 	}
-	return sec.Run[min(to, len(sec.Run)-1)], moment
+	return sec.Points[min(to, len(sec.Points)-1)], moment
 }
 
 // OpenNamed returns the run to compare with that words names: a branch or point, a scenario, a link, or the
 // same choices under a changed configuration.
-func (in *Inquiry) OpenNamed(words string, protocols script.Registry) (*Second, error) {
+func (in *Inquiry) OpenNamed(words string, protocols script.Registry) (*SecondRun, error) {
 	s := in.session
 	if run := in.findRun(words); run != nil {
 		title := "branch " + run[len(run)-1].Branch.Name
-		return &Second{Words: words, Title: title, Pairs: timeline.InStep(s.Time.Start(), run),
-			Run: run, head: &s.Script.Head, account: s.Inputs}, nil
+		return &SecondRun{Selector: words, Title: title, Pairs: timeline.InStep(s.Timeline.Start(), run),
+			Points: run, head: &s.Script.Head, account: s.Inputs}, nil
 	}
 	switch target := runname.FindWithoutFiles(words); target.Kind {
 	case runname.Scenario:
@@ -158,7 +158,7 @@ func IsChange(words string) bool {
 }
 
 // mirrorWithChange returns a second run that takes the same choices under a changed configuration.
-func (in *Inquiry) mirrorWithChange(words string, protocols script.Registry) (*Second, error) {
+func (in *Inquiry) mirrorWithChange(words string, protocols script.Registry) (*SecondRun, error) {
 	s := in.session
 	head := s.Script.Head
 	w, err := in.changedStart(&head, words, protocols)
@@ -169,7 +169,7 @@ func (in *Inquiry) mirrorWithChange(words string, protocols script.Registry) (*S
 	case err != nil:
 		return nil, err
 	}
-	return &Second{Words: words, Title: "same steps, " + words, Pairs: timeline.Shadow(s.Time.Start(), w),
+	return &SecondRun{Selector: words, Title: "same steps, " + words, Pairs: timeline.Shadow(s.Timeline.Start(), w),
 		head: &head, account: s.Inputs}, nil
 }
 
@@ -177,7 +177,7 @@ func (in *Inquiry) mirrorWithChange(words string, protocols script.Registry) (*S
 // initial state under it.
 func (in *Inquiry) changedStart(head *script.Head, words string, protocols script.Registry) (w *engine.World, err error) {
 	head.Guided, head.Encoding, head.Check = false, 0, nil
-	sys := in.session.Time.Cursor().World.System()
+	sys := in.session.Timeline.Cursor().World.System()
 	if name, ok := strings.CutPrefix(words, "protocol="); ok {
 		head.Protocol, head.Config = name, portConfig(protocols.Find(name), sys.Config())
 	} else {
@@ -219,7 +219,7 @@ func portConfig(p *engine.Protocol, old engine.Config) engine.Config {
 }
 
 // OpenScript returns the run of another script, for comparison with this one.
-func (in *Inquiry) OpenScript(other *script.Script, name string, protocols script.Registry) (*Second, error) {
+func (in *Inquiry) OpenScript(other *script.Script, name string, protocols script.Registry) (*SecondRun, error) {
 	s := in.session
 	w, err := other.World(protocols)
 	if err != nil {
@@ -231,9 +231,9 @@ func (in *Inquiry) OpenScript(other *script.Script, name string, protocols scrip
 	}
 
 	run, events := doc.JudgedPoint().Line(), doc.Events()
-	mine := rundoc.Load(script.NewPlayer(s.Script, s.Time.Start().World)).JudgedPoint().Line()
-	two := &Second{Words: name, Title: narrate.Clean(other.Head.Title),
-		Pairs: timeline.Abreast(s.Time.Start(), run, mine), Run: run, head: &other.Head}
+	mine := rundoc.Load(script.NewPlayer(s.Script, s.Timeline.Start().World)).JudgedPoint().Line()
+	two := &SecondRun{Selector: name, Title: narrate.Clean(other.Head.Title),
+		Pairs: timeline.Abreast(s.Timeline.Start(), run, mine), Points: run, head: &other.Head}
 	two.doc = doc
 	two.texts = slices.DeleteFunc(events, func(event script.Event) bool { return !recfile.IsText(*event.Entry) || !event.Point.On(run) })
 	for _, event := range two.texts {
@@ -242,9 +242,9 @@ func (in *Inquiry) OpenScript(other *script.Script, name string, protocols scrip
 		}
 	}
 	if len(mine) > 1 && len(run) > 1 {
-		two.Mine, two.Moments = mine, timeline.Moments(mine, run)
+		two.FirstRun, two.Moments = mine, timeline.Moments(mine, run)
 	}
-	two.questions = [2]comparisonQuestion{comparisonQuestionOf(s.Script, s.Time.Start().World.System()),
+	two.questions = [2]comparisonQuestion{comparisonQuestionOf(s.Script, s.Timeline.Start().World.System()),
 		comparisonQuestionOf(other, w.System())}
 	return two, nil
 }
@@ -252,7 +252,7 @@ func (in *Inquiry) OpenScript(other *script.Script, name string, protocols scrip
 // OpenTwin returns the result of the query "what can this node not know?", for display beside the current run. secondRun
 // shows a twin: a different state that looks the same to node. shortAnswer is the model checker's verdict in one line.
 // Call OpenTwin only if OffersTwin is true.
-func (in *Inquiry) OpenTwin() (secondRun *Second, node engine.NodeID, shortAnswer string, err error) {
+func (in *Inquiry) OpenTwin() (secondRun *SecondRun, node engine.NodeID, shortAnswer string, err error) {
 	query := in.Query // the latest model checker query
 	twinRun := timeline.New(query.from.World)
 	for _, c := range query.runToTwin {
@@ -263,11 +263,11 @@ func (in *Inquiry) OpenTwin() (secondRun *Second, node engine.NodeID, shortAnswe
 
 	// The second run consists of the twin alone, so that state stays on the screen while the first run is stepped.
 	onlyTwin := []*timeline.Point{twinRun.Cursor()}
-	pairs := timeline.InStep(in.session.Time.Start(), onlyTwin)
+	pairs := timeline.InStep(in.session.Timeline.Start(), onlyTwin)
 
 	displayName := query.question.Called
 	title := "a state that " + displayName + " cannot distinguish"
-	return &Second{Title: title, Pairs: pairs}, query.question.Node, query.answer.Short, nil
+	return &SecondRun{Title: title, Pairs: pairs}, query.question.Node, query.answer.Short, nil
 }
 
 // SuggestSecond suggests an argument for OpenNamed. In order of preference, that is the last one used, the
@@ -275,13 +275,13 @@ func (in *Inquiry) OpenTwin() (secondRun *Second, node engine.NodeID, shortAnswe
 // switching off the first rule.
 func (in *Inquiry) SuggestSecond(last string) string {
 	s := in.session
-	sys, branches := s.Time.Cursor().World.System(), s.Time.Branches()
+	sys, branches := s.Timeline.Cursor().World.System(), s.Timeline.Branches()
 	last = cmp.Or(last, narrate.Clean(s.Script.Head.Twin))
 	if last != "" {
 		return last
 	}
 	if n := len(branches); n > 1 {
-		if other := branches[n-1]; other != s.Time.CurrentBranch() {
+		if other := branches[n-1]; other != s.Timeline.CurrentBranch() {
 			return other.Name
 		}
 		return branches[n-2].Name

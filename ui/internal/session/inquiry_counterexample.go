@@ -38,7 +38,7 @@ func (r *Reader) explainViolation(c *Card) {
 		return
 	}
 	how := explain.SimplifyViolation(explain.ViolationOf(c.Point, events[i].Name), c.Point.State())
-	c.Text = Did(c.Point)
+	c.Text = SummarizeStep(c.Point)
 	c.Verdict = narrate.Clean(fmt.Sprintf(noteVerdict, events[i].Name, how))
 	paragraph := r.parent.paragraphAfterTrial()
 	subjects := []string{how, c.Text, "highlight " + string(c.Point.Choice.Actor())}
@@ -62,12 +62,12 @@ func (r *Reader) explainViolation(c *Card) {
 // paragraphAfterTrial returns the paragraph that directly follows the current card's search in the
 // script, or a card without text.
 func (r *Reader) paragraphAfterTrial() Card {
-	row, at := r.Row(), r.At()
+	row, at := r.Cards(), r.CardIndex()
 	if at+1 == len(row) {
 		return Card{}
 	}
 	next := row[at+1]
-	if next.Kind != Telling || next.Point != row[at].Point || next.Title != "" || next.Crash != "" {
+	if next.Kind != TextCard || next.Point != row[at].Point || next.Title != "" || next.Crash != "" {
 		return Card{}
 	}
 	return next
@@ -76,9 +76,9 @@ func (r *Reader) paragraphAfterTrial() Card {
 // reopenExperiment offers a search with a rule off again, if the reader has come back to it or to the
 // paragraph after it. Its verdict and that paragraph are about the counterexample, not about this picture.
 func (r *Reader) reopenExperiment() {
-	row := r.Row()
-	for at := max(r.At()-1, 0); at <= r.At(); at++ {
-		if row[at].Kind != Trying || row[at].Point != r.Card().Point {
+	row := r.Cards()
+	for at := max(r.CardIndex()-1, 0); at <= r.CardIndex(); at++ {
+		if row[at].Kind != TrialCard || row[at].Point != r.Card().Point {
 			continue
 		}
 		if rule, on := row[at].Entry.Rule(); rule != "" && !on {
@@ -88,9 +88,9 @@ func (r *Reader) reopenExperiment() {
 	}
 }
 
-// Through suspends the lesson to step through the counterexample in t. The lesson resumes after it.
-func (r *Reader) Through(t Tried, open func(*script.Script) (*Session, error)) error {
-	s, err := open(t.Walk)
+// EnterCounterexample suspends the lesson to step through the counterexample in t. The lesson resumes after it.
+func (r *Reader) EnterCounterexample(t TrialResult, open func(*script.Script) (*Session, error)) error {
+	s, err := open(t.Counterexample)
 	if err != nil {
 		return err
 	}
@@ -111,9 +111,9 @@ func (r *Reader) resumeLesson() (over bool, err error) {
 	if hasVerdict && r.paragraphAfterTrial().Text != "" {
 		r.showCard(r.card + 1)
 	}
-	_, over, err = r.Onward()
+	_, over, err = r.Advance()
 	return over, err
 }
 
-// Found reports whether a counterexample is being viewed.
-func (r *Reader) Found() bool { return r.parent != nil }
+// IsInCounterexample reports whether a counterexample is being viewed.
+func (r *Reader) IsInCounterexample() bool { return r.parent != nil }

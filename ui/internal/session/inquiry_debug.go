@@ -47,20 +47,20 @@ const maxRunSteps = script.MostUntil
 // returns why it stopped, which is notFound after maxRunSteps.
 func (in *Inquiry) runUntil(faultModel engine.Menu, notFound string, found func(*timeline.Point) string) string {
 	s := in.session
-	from := s.Time.Cursor()
+	from := s.Timeline.Cursor()
 	for n := 1; n <= maxRunSteps; n++ {
 		if n > 1 && (s.Lesson.OpenDeferredQuestion() || s.Lesson.Question() != nil) {
 			return MsgAsk
 		}
-		before := s.Time.Cursor()
+		before := s.Timeline.Cursor()
 		result, ok := s.stepOnce(from, faultModel)
-		at := s.Time.Cursor()
+		at := s.Timeline.Cursor()
 		why := found(at)
 		switch {
 		case at == before:
 			return result.Text
 		case why != "":
-			return "Stopped: " + why + " (" + narrate.Steps(n) + " on)."
+			return "Stopped: " + why + " (" + narrate.FormatSteps(n) + " on)."
 		}
 		why = in.pauseReason(at)
 		if why != "" {
@@ -80,16 +80,16 @@ func (in *Inquiry) cmdUntil(text string) (msg, problem string) {
 	if text == "" {
 		return "", msgUntilWhat
 	}
-	x, err := script.Compile(text, s.Time.Cursor().World.System())
+	x, err := script.Compile(text, s.Timeline.Cursor().World.System())
 	if err != nil {
 		return "", debugger.FormatLineError(err, len("until "))
 	}
-	if holds, err := x.HoldsAt(s.Time.Cursor()); err != nil {
+	if holds, err := x.HoldsAt(s.Timeline.Cursor()); err != nil {
 		return "", debugger.FormatLineError(err, len("until "))
 	} else if holds {
 		return "It is already true here: " + text, ""
 	}
-	msg = in.runUntil(s.Menu(), fmt.Sprintf(msgRunMost, maxRunSteps), func(p *timeline.Point) string {
+	msg = in.runUntil(s.FaultModel(), fmt.Sprintf(msgRunMost, maxRunSteps), func(p *timeline.Point) string {
 		if holds, err := x.HoldsAt(p); err == nil && holds {
 			return text + " holds here"
 		}
@@ -120,12 +120,14 @@ func (in *Inquiry) pauseReason(p *timeline.Point) string { return in.findPause(p
 func (in *Inquiry) SeekNextStepOf(id engine.NodeID) string {
 	s := in.session
 	name := in.nodeName(id)
-	staysDown := func() bool { return !s.Time.Cursor().State().Up(id) && !s.HasStepsToReplay() && s.Time.Next() == nil }
+	staysDown := func() bool {
+		return !s.Timeline.Cursor().State().Up(id) && !s.HasStepsToReplay() && s.Timeline.Next() == nil
+	}
 	if staysDown() {
 		return fmt.Sprintf(msgNodeStaysDown, name)
 	}
 
-	menu := s.Menu()
+	menu := s.FaultModel()
 	menu.NoRepair = true
 	menu.Ticks = 0 // or one clock would tick for ever in an idle cluster
 	return in.runUntil(menu, fmt.Sprintf(msgNodeIdle, name, maxRunSteps), func(p *timeline.Point) string {
@@ -143,7 +145,7 @@ func (in *Inquiry) SeekNextStepOf(id engine.NodeID) string {
 
 // SeekPreviousStepOf goes back to the previous step in which the host of node id took part.
 func (in *Inquiry) SeekPreviousStepOf(id engine.NodeID) string {
-	for p := in.session.Time.Cursor().Parent; p != nil; p = p.Parent {
+	for p := in.session.Timeline.Cursor().Parent; p != nil; p = p.Parent {
 		if debugger.InvolvesHostOf(p, id) {
 			in.session.Seek(p.Step)
 			return ""
@@ -153,5 +155,5 @@ func (in *Inquiry) SeekPreviousStepOf(id engine.NodeID) string {
 }
 
 func (in *Inquiry) nodeName(id engine.NodeID) string {
-	return outlook.Name(in.session.Time.Cursor().World.System(), id)
+	return outlook.Name(in.session.Timeline.Cursor().World.System(), id)
 }

@@ -24,7 +24,7 @@ func TestNextStepOfANodeRestartsNothing(t *testing.T) {
 			said = append(said, s.Inquiry.SeekNextStepOf(node))
 		}
 		all := strings.Join(said, "\n")
-		if s.Time.Cursor().State().Up("A2") || strings.Contains(all, "A2 takes part") || !strings.Contains(all, want) {
+		if s.Timeline.Cursor().State().Up("A2") || strings.Contains(all, "A2 takes part") || !strings.Contains(all, want) {
 			t.Errorf("following %s: got\n%s\nwant %q, and A2 to stay down", node, all, want)
 		}
 	}
@@ -33,7 +33,7 @@ func TestNextStepOfANodeRestartsNothing(t *testing.T) {
 func TestCrashedNodeTakesNoPartInALostMessage(t *testing.T) {
 	c := play(t, "paxos", 1)
 	c.do("crash A2")
-	crash := c.Time.Cursor().Step
+	crash := c.Timeline.Cursor().Step
 	c.run(5)
 	c.Seek(crash)
 	if got, want := c.Inquiry.SeekNextStepOf("A2"), "a message to A2 is lost"; !strings.Contains(got, want) {

@@ -13,9 +13,9 @@ import (
 	"synod/ui/internal/narrate"
 )
 
-// Further is the result of a follow-up search: the assumptions on which a "no" depends or, if the
+// FollowUpResult is the result of a follow-up search: the assumptions on which a "no" depends or, if the
 // first search was incomplete, what smaller searches decide.
-type Further struct {
+type FollowUpResult struct {
 	Of        *Search
 	report    *explore.Report
 	result    searchplan.FollowUp
@@ -24,7 +24,7 @@ type Further struct {
 
 // SuggestFollowUp returns a follow-up for a search that has found nothing, or nil if none is needed. Run it in the
 // background and pass its result to StoreFollowUp.
-func (in *Inquiry) SuggestFollowUp(a Answered) func() Further {
+func (in *Inquiry) SuggestFollowUp(a SearchResult) func() FollowUpResult {
 	if !a.needsFollowUp() {
 		return nil
 	}
@@ -33,14 +33,14 @@ func (in *Inquiry) SuggestFollowUp(a Answered) func() Further {
 	model := *query.model
 	model.Options.Rest = in.Yield // the callback with which a search yields the CPU
 
-	return func() Further {
+	return func() FollowUpResult {
 		result := searchplan.RunFollowUp(query.ctx, &model, a.Report, searchplan.FollowUpBudget)
-		return Further{Of: query, report: a.Report, result: result, cancelled: query.ctx.Err() != nil}
+		return FollowUpResult{Of: query, report: a.Report, result: result, cancelled: query.ctx.Err() != nil}
 	}
 }
 
 // needsFollowUp reports whether an automatic second search, with other bounds, could add to the answer.
-func (a Answered) needsFollowUp() bool {
+func (a SearchResult) needsFollowUp() bool {
 	if a.err != nil || a.defersFollowUp {
 		return false
 	}
@@ -52,9 +52,9 @@ func (a Answered) needsFollowUp() bool {
 
 // StoreFollowUp stores the result of a follow-up search and describes it. It returns "" if there is
 // nothing new or the user has moved on. A run that was found is then offered by OffersFoundRun.
-func (in *Inquiry) StoreFollowUp(f Further) string {
+func (in *Inquiry) StoreFollowUp(f FollowUpResult) string {
 	query, currentQuery := f.Of, in.Query
-	hasMovedOn := f.cancelled || query != currentQuery || query.at != in.session.Time.Cursor()
+	hasMovedOn := f.cancelled || query != currentQuery || query.at != in.session.Timeline.Cursor()
 	if hasMovedOn {
 		return ""
 	}
@@ -90,7 +90,7 @@ func (s *Search) replaceAnswer(report *explore.Report) {
 
 // describe returns the results of the searches that repeated a question with tighter and with looser bounds, as one
 // line for the screen.
-func (f Further) describe(question modelcheck.About) string {
+func (f FollowUpResult) describe(question modelcheck.About) string {
 	// Say formats a table for the command line, with the flags that repeat each search. A single line on the screen
 	// needs neither those flags nor the padding of the columns.
 	formatNoFlags := func([]modelcheck.Flag) string { return "" }
@@ -99,7 +99,7 @@ func (f Further) describe(question modelcheck.About) string {
 		lines[i] = strings.Join(strings.Fields(line), " ")
 	}
 
-	if msg := f.result.Looser.Say(question); msg != "" {
+	if msg := f.result.Looser.Describe(question); msg != "" {
 		lines = append(lines, msg)
 	}
 	return strings.Join(lines, " · ")
@@ -120,25 +120,25 @@ func (in *Inquiry) offerRun(query *Search, found *modelcheck.Other) {
 	query.storeCycle(found.Report) // a counterexample to liveness ends in a cycle, which stepping repeats
 }
 
-// Elsewhere is a run that was found under another configuration, as a script. The found part begins
+// FoundVariant is a run that was found under another configuration, as a script. The found part begins
 // at step At.
-type Elsewhere struct {
+type FoundVariant struct {
 	Script *script.Script
 	At     int
 }
 
 // scriptForFoundRun turns a run that was found with other cluster settings into a script. The script first repeats the
 // steps up to the start of the search. The run follows, between an opening and a closing note.
-func (in *Inquiry) scriptForFoundRun(found *modelcheck.Other) *Elsewhere {
+func (in *Inquiry) scriptForFoundRun(found *modelcheck.Other) *FoundVariant {
 	variant := in.session.Lesson.newFoundVariant(found.At.World.System().Config())
 	setup := choicesTo(found.At)
 	variant.addChoices(setup)
 
 	changedSetting := found.What
-	variant.addNarration("With " + changedSetting + ". " + fmt.Sprintf(noteTrial, narrate.Steps(len(found.Run))))
+	variant.addNarration("With " + changedSetting + ". " + fmt.Sprintf(noteTrial, narrate.FormatSteps(len(found.Run))))
 	variant.addChoices(found.Run)
 	variant.addNarration(noteFoundOver)
-	return &Elsewhere{Script: variant.Script, At: len(setup)}
+	return &FoundVariant{Script: variant.Script, At: len(setup)}
 }
 
 // choicesTo returns the choices that lead to at.
@@ -155,7 +155,7 @@ func (in *Inquiry) OffersFoundVariant() bool {
 }
 
 // TakeFoundVariant returns the run that OffersFoundVariant announced, and withdraws the offer.
-func (in *Inquiry) TakeFoundVariant() *Elsewhere {
+func (in *Inquiry) TakeFoundVariant() *FoundVariant {
 	to := in.Query.otherConfigRun
 	in.Query.otherConfigRun = nil
 	return to

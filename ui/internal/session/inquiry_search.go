@@ -44,7 +44,7 @@ type Search struct {
 
 	defersFollowUp bool // any further search, even a follow-up, waits until the user asks again
 
-	otherConfigRun *Elsewhere // a run found under another configuration, or nil
+	otherConfigRun *FoundVariant // a run found under another configuration, or nil
 
 	runToTwin []engine.Choice // leads to a state that the node cannot distinguish from this one
 	hasTwin   bool            // runToTwin is valid
@@ -56,8 +56,8 @@ type interimResult struct {
 	run  []engine.Choice // a run that was found, perhaps not the shortest
 }
 
-// Answered is the result of a search. Pass it to Inquiry.StoreResult.
-type Answered struct {
+// SearchResult is the result of a search. Pass it to Inquiry.StoreResult.
+type SearchResult struct {
 	Of                   *Search
 	Report               *explore.Report
 	run                  []engine.Choice
@@ -99,7 +99,7 @@ const otherInvariantsBudget = checkplan.StateBudget / 10
 //
 // While a rule is off, the first answer shows why that rule is needed, unless the script sets the question. Its run
 // may start at the beginning or in another cluster; see OffersFoundVariant.
-func (in *Inquiry) StartSafetyQuery() (search func() Answered, err error) {
+func (in *Inquiry) StartSafetyQuery() (search func() SearchResult, err error) {
 	check := in.newSafetyCheck() // decides how much to search
 	check.query, err = in.replaceQuery(check.askedAt, modelcheck.About{Property: check.property})
 	if err != nil {
@@ -122,7 +122,7 @@ func (in *Inquiry) StartSafetyQuery() (search func() Answered, err error) {
 
 	// check.search produces the model checker's raw report. prepareSearch adds progress updates and builds the answer.
 	findAnswer := in.prepareSearch(check.query, withSingleReport(check.search))
-	return func() Answered {
+	return func() SearchResult {
 		answer := findAnswer()
 		return check.addSearchedModel(answer)
 	}, nil
@@ -131,7 +131,7 @@ func (in *Inquiry) StartSafetyQuery() (search func() Answered, err error) {
 // newSafetyCheck decides how the scenario's invariant is to be checked from the cursor.
 func (in *Inquiry) newSafetyCheck() *safetyCheck {
 	s := in.session
-	here := s.Time.Cursor()
+	here := s.Timeline.Cursor()
 	property := modelcheck.Property(here.World.System(), "") // with no name, the scenario's own property; nil means all
 	scriptListsCalls := len(s.Script.Head.Config.Menu.Calls) > 0
 
@@ -156,7 +156,7 @@ func (in *Inquiry) needsFixedModel(property *engine.Property) bool {
 	s := in.session
 	scriptSetsBounds := s.Script.Head.Check != nil || s.isLessonOrExercise()
 	isReachability := property != nil && property.Sometimes // such a goal is never violated
-	runsExternalProgram := s.Time.Cursor().World.System().Protocol().Outside
+	runsExternalProgram := s.Timeline.Cursor().World.System().Protocol().Outside
 	return scriptSetsBounds || isReachability || runsExternalProgram
 }
 
@@ -164,7 +164,7 @@ func (in *Inquiry) needsFixedModel(property *engine.Property) bool {
 // if the user asks again.
 func (in *Inquiry) offersLongerSearch() bool {
 	query := in.Query
-	isAnsweredHere := query != nil && query.at == in.session.Time.Cursor() && query.answer != nil
+	isAnsweredHere := query != nil && query.at == in.session.Timeline.Cursor() && query.answer != nil
 	return isAnsweredHere && query.defersFollowUp
 }
 
@@ -238,7 +238,7 @@ func (c *safetyCheck) hasBudget() bool { return !c.hasFixedModel && !c.isAskedAg
 
 // addSearchedModel adds to an answer which model was searched, and whether a larger one remains. It also decides
 // whether the follow-up search, which normally starts by itself, must wait until the user asks again.
-func (c *safetyCheck) addSearchedModel(a Answered) Answered {
+func (c *safetyCheck) addSearchedModel(a SearchResult) SearchResult {
 	a.grownModel = c.grownModel
 	if !c.hasBudget() {
 		return a // the number of states was not limited, so no model was left out
@@ -255,8 +255,8 @@ func (c *safetyCheck) addSearchedModel(a Answered) Answered {
 }
 
 // StartReachabilityQuery is like StartSafetyQuery, but asks whether a state that satisfies goal is reachable.
-func (in *Inquiry) StartReachabilityQuery(goal string) (search func() Answered, err error) {
-	here := in.session.Time.Cursor()
+func (in *Inquiry) StartReachabilityQuery(goal string) (search func() SearchResult, err error) {
+	here := in.session.Timeline.Cursor()
 	x, err := script.Test(goal, here.World.System())
 	if err != nil {
 		return nil, err
@@ -273,14 +273,14 @@ func (in *Inquiry) StartReachabilityQuery(goal string) (search func() Answered, 
 
 // StartKnowledgeQuery is like StartSafetyQuery, but asks for a state, reachable from the start, that node cannot
 // distinguish from the current one and in which the expression value has a different result.
-func (in *Inquiry) StartKnowledgeQuery(node engine.NodeID, value string) (search func() Answered, err error) {
-	here := in.session.Time.Cursor().World
+func (in *Inquiry) StartKnowledgeQuery(node engine.NodeID, value string) (search func() SearchResult, err error) {
+	here := in.session.Timeline.Cursor().World
 	x, err := script.Compile(value, here.System())
 	if err != nil {
 		return nil, err
 	}
-	about := modelcheck.About{Goal: value, Node: node, Called: outlook.NamePart(here.System(), node)}
-	return in.startQuery(in.session.Time.Start(), about, func(ctx context.Context, w *engine.World, o explore.Options) (r, _ *explore.Report, err error) {
+	about := modelcheck.About{Goal: value, Node: node, Called: outlook.NameWithRole(here.System(), node)}
+	return in.startQuery(in.session.Timeline.Start(), about, func(ctx context.Context, w *engine.World, o explore.Options) (r, _ *explore.Report, err error) {
 		o.Reads = x.Reads()
 		r, err = explore.Unknown(ctx, w, here, node, x.Eval, o)
 		return r, nil, err
@@ -300,8 +300,8 @@ func withSingleReport(search func(context.Context, *engine.World, explore.Option
 }
 
 // startQuery replaces the current query and returns the blocking function that answers it. Moving
-// the cursor, or Forget, cancels it.
-func (in *Inquiry) startQuery(from *timeline.Point, about modelcheck.About, find searchFunc) (search func() Answered, err error) {
+// the cursor, or DropQuery, cancels it.
+func (in *Inquiry) startQuery(from *timeline.Point, about modelcheck.About, find searchFunc) (search func() SearchResult, err error) {
 	query, err := in.replaceQuery(from, about)
 	if err != nil {
 		return nil, err
@@ -314,7 +314,7 @@ func (in *Inquiry) startQuery(from *timeline.Point, about modelcheck.About, find
 func (in *Inquiry) replaceQuery(start *timeline.Point, question modelcheck.About) (*Search, error) {
 	s := in.session
 	in.CancelSearch()
-	model, err := in.newModel(s.Time.Cursor(), start.World, question)
+	model, err := in.newModel(s.Timeline.Cursor(), start.World, question)
 	if err != nil {
 		return nil, err
 	}
@@ -353,21 +353,21 @@ func (in *Inquiry) newModel(at *timeline.Point, start *engine.World, question mo
 
 // prepareSearch returns a blocking function that answers a query by calling find. The caller runs that function in
 // the background.
-func (in *Inquiry) prepareSearch(query *Search, find searchFunc) func() Answered {
+func (in *Inquiry) prepareSearch(query *Search, find searchFunc) func() SearchResult {
 	question := query.question
 	modelStart := query.modelStart // has the search's own fault model and network
 	options := in.optionsWithCallbacks(query)
 
-	return func() Answered {
+	return func() SearchResult {
 		began := time.Now()
 
 		// The second report is optional. It answers the same question if no host restarts and no link heals.
 		report, withoutRepairs, err := find(query.ctx, modelStart, options)
 		if err != nil {
-			return Answered{Of: query, err: err}
+			return SearchResult{Of: query, err: err}
 		}
 
-		result := Answered{Of: query, Report: report, reportWithoutRepairs: withoutRepairs, took: time.Since(began)}
+		result := SearchResult{Of: query, Report: report, reportWithoutRepairs: withoutRepairs, took: time.Since(began)}
 		if hasMissedGoal(question, report) {
 			result.unmetComparisons = modelcheck.Unmet(modelStart, question.Goal) // to explain which part of the goal fails
 		}
@@ -418,7 +418,7 @@ func (in *Inquiry) headerForSearch() script.Head {
 
 // storeInterim publishes an interim result of the running search.
 func (s *Search) storeInterim(from *engine.World, e explore.Early) {
-	now := &interimResult{text: modelcheck.Sofar(e)}
+	now := &interimResult{text: modelcheck.DescribeInterim(e)}
 	if run, err := modelcheck.Run(from, e.Report.Trace); err == nil && e.Found() {
 		now.run = run
 	}
@@ -430,7 +430,7 @@ func (in *Inquiry) IsPending(q *Search) bool { return in.Query == q && q.answer 
 
 // StoreResult stores the result of a background search. The caller must check with IsPending that the query is still
 // current. It returns the answer and further lines to show with it.
-func (in *Inquiry) StoreResult(a Answered) (answer modelcheck.Answer, more []string, err error) {
+func (in *Inquiry) StoreResult(a SearchResult) (answer modelcheck.Answer, more []string, err error) {
 	if a.err != nil {
 		in.Query = nil
 		return answer, nil, a.err
@@ -462,7 +462,7 @@ func (s *Search) describeReport(report *explore.Report) modelcheck.Answer {
 
 	brief := *report
 	why := explain.ClarifyViolation(engine.Tally{Broken: report.Why, Evidence: report.Evidence}, engine.History{})
-	firstSentence, _ := prose.CutSentence(narrate.OnScreenIn(s.modelStart, why))
+	firstSentence, _ := prose.CutSentence(narrate.WithDisplayNamesIn(s.modelStart, why))
 	brief.Why = strings.TrimSuffix(firstSentence, ".")
 
 	answer := modelcheck.Say(&brief, s.modelStart, s.question)
@@ -481,7 +481,7 @@ func (s *Search) describeGoal(report *explore.Report) modelcheck.Answer {
 	answer := modelcheck.Say(report, s.modelStart, s.question)
 	for i := range answer.More {
 		for _, obstacle := range answer.Against {
-			answer.More[i] = strings.Replace(answer.More[i], obstacle, narrate.OnScreenIn(s.modelStart, obstacle), 1)
+			answer.More[i] = strings.Replace(answer.More[i], obstacle, narrate.WithDisplayNamesIn(s.modelStart, obstacle), 1)
 		}
 	}
 
@@ -511,7 +511,7 @@ func (s *Search) listCaveats(report *explore.Report) (caveats []string) {
 	if len(report.Idle) > 0 && report.Exhausted && !report.Vacuous() {
 		caveats = append(caveats, fmt.Sprintf(msgUntested, listInvariants(sys, report.Idle)))
 	}
-	if assumption := narrate.Resting(s.modelStart); assumption != "" {
+	if assumption := narrate.DescribeAssumptions(s.modelStart); assumption != "" {
 		caveats = append(caveats, assumption)
 	}
 	if rules := rulescenario.RulesOff(sys); len(rules) > 0 {
@@ -535,7 +535,7 @@ func (s *Search) isAboutInvariants() bool { return s.question.Goal == "" && !s.q
 
 // storeDetails copies the facts about a finished search into its query, from which the answer's text is written
 // and any follow-up search starts.
-func (s *Search) storeDetails(a Answered) {
+func (s *Search) storeDetails(a SearchResult) {
 	if model := a.grownModel; model != nil { // the result may be about another model than the one first asked about
 		s.model = model
 		s.question = model.About
@@ -551,7 +551,7 @@ func (s *Search) storeDetails(a Answered) {
 }
 
 // storeRun keeps the run that a search has found, if any, so that the user can step through it.
-func (s *Search) storeRun(a Answered) {
+func (s *Search) storeRun(a SearchResult) {
 	s.run = a.run
 	s.storeCycle(a.Report)
 
@@ -618,19 +618,19 @@ func (in *Inquiry) CancelSearch() {
 type QueryStatus struct {
 	Question string
 	Answer   string
-	Run      bool // a run was found and can be stepped through
+	HasRun   bool // a run was found and can be stepped through
 }
 
 // QueryAtCursor returns the current query, or nil if there is none or the cursor has left the point where
 // it was asked.
 func (in *Inquiry) QueryAtCursor() *QueryStatus {
 	q := in.Query
-	if q == nil || q.at != in.session.Time.Cursor() {
+	if q == nil || q.at != in.session.Timeline.Cursor() {
 		return nil
 	}
 
 	status, hasRun := q.describeStatus()
-	return &QueryStatus{Question: cmp.Or(q.title, modelcheck.Question(q.question)), Answer: status, Run: hasRun}
+	return &QueryStatus{Question: cmp.Or(q.title, modelcheck.Question(q.question)), Answer: status, HasRun: hasRun}
 }
 
 // describeStatus returns the answer of a finished search, or the interim result or progress of a running one.
@@ -646,7 +646,7 @@ func (s *Search) describeStatus() (status string, hasRun bool) {
 		status = interim.text
 		hasRun = len(interim.run) > 0
 		if progress != nil && !hasRun {
-			status += " " + narrate.Count(progress.States) + " states (esc: stop)"
+			status += " " + narrate.FormatCount(progress.States) + " states (esc: stop)"
 		}
 		return status, hasRun
 	}
@@ -660,7 +660,7 @@ func (s *Search) describeStatus() (status string, hasRun bool) {
 // OffersFoundRun reports whether the query at the cursor found a run that has not been opened yet.
 func (in *Inquiry) OffersFoundRun() bool {
 	v := in.QueryAtCursor()
-	return v != nil && v.Run
+	return v != nil && v.HasRun
 }
 
 // OffersTwin reports whether the query at the cursor found a state that a node cannot distinguish
@@ -678,7 +678,7 @@ func (in *Inquiry) AddFoundRun() (msg string) {
 		s.Jump(query.from)
 		return err.Error()
 	}
-	in.markLoop(s.Time.Cursor(), query.cycleLength, query.renumbered) // if the run ends in a cycle
+	in.markLoop(s.Timeline.Cursor(), query.cycleLength, query.renumbered) // if the run ends in a cycle
 
 	s.Jump(query.from)
 	s.History.LogPosition(rundoc.Position{At: query.from})
@@ -719,8 +719,8 @@ func (in *Inquiry) addBranch(from *timeline.Point, steps []engine.Choice) error 
 
 // StartLivenessQuery starts a liveness query: does every fair run from the cursor eventually satisfy goal? Run
 // the returned search in the background and pass its result to StoreResult.
-func (in *Inquiry) StartLivenessQuery(goal string) (search func() Answered, err error) {
-	here := in.session.Time.Cursor()
+func (in *Inquiry) StartLivenessQuery(goal string) (search func() SearchResult, err error) {
+	here := in.session.Timeline.Cursor()
 	if _, err := script.Test(goal, here.World.System()); err != nil {
 		return nil, err
 	}

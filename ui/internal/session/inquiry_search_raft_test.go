@@ -13,7 +13,7 @@ import (
 
 // runToStep lets the cluster run until it has taken so many steps.
 func (c cluster) runToStep(step int) {
-	for c.Time.Cursor().Step < step {
+	for c.Timeline.Cursor().Step < step {
 		c.run(time.Millisecond.Seconds())
 	}
 }

@@ -43,7 +43,7 @@ func newRuleSearch(s *Session, check *safetyCheck) (r *ruleSearch, err error) {
 	if r.question.Here, err = r.newStart(s, *check, check.askedAt, "from here"); err != nil {
 		return nil, err
 	}
-	if r.question.Beginning, err = r.newStart(s, *check, s.Time.Start(), "from the beginning"); err != nil {
+	if r.question.Beginning, err = r.newStart(s, *check, s.Timeline.Start(), "from the beginning"); err != nil {
 		return nil, err
 	}
 	r.question.DefaultCluster = r.newDefaultStart(s)
@@ -58,12 +58,12 @@ func findScenario(name string) *script.Script {
 // newDefaultStart returns the start of the protocol's default cluster without the latest rule. It returns nil if that
 // is the user's cluster, or if the protocol has none.
 func (r *ruleSearch) newDefaultStart(s *Session) *searchplan.Start {
-	sys := s.Time.Start().World.System()
-	usual, err := Play(sys.Protocol().Name, "-"+r.rules[len(r.rules)-1], 0, script.Registry{r.question.Protocol})
+	sys := s.Timeline.Start().World.System()
+	usual, err := OpenFreePlay(sys.Protocol().Name, "-"+r.rules[len(r.rules)-1], 0, script.Registry{r.question.Protocol})
 	if err != nil {
 		return nil
 	}
-	own, defaults := sys.Config(), usual.Time.Start().World.System().Config()
+	own, defaults := sys.Config(), usual.Timeline.Start().World.System().Config()
 	chosen := slices.DeleteFunc(slices.Clone(own.Settings), playbook.Of(sys.Protocol().Name).Opening.Sets)
 	isSame := func(a, b engine.Setting) bool { return reflect.DeepEqual(a, b) }
 	if r.check.mayAddCalls && len(r.rules) == 1 && own.Network == defaults.Network && slices.EqualFunc(chosen, defaults.Settings, isSame) {
@@ -71,7 +71,7 @@ func (r *ruleSearch) newDefaultStart(s *Session) *searchplan.Start {
 	}
 
 	usual.Inquiry.Yield = s.Inquiry.Yield
-	start, err := r.newStart(usual, *usual.Inquiry.newSafetyCheck(), usual.Time.Start(), "in the default cluster")
+	start, err := r.newStart(usual, *usual.Inquiry.newSafetyCheck(), usual.Timeline.Start(), "in the default cluster")
 	if err != nil {
 		return nil
 	}
@@ -101,10 +101,10 @@ func (r *ruleSearch) newStart(s *Session, check safetyCheck, at *timeline.Point,
 }
 
 // answer runs the searches. Whatever they find, asking again searches on from the cursor.
-func (r *ruleSearch) answer() Answered {
+func (r *ruleSearch) answer() SearchResult {
 	query := r.check.query
 	failure, fromBeginning, err := r.question.Answer(query.ctx)
-	a := Answered{Of: query, defersFollowUp: true, failure: failure, err: err}
+	a := SearchResult{Of: query, defersFollowUp: true, failure: failure, err: err}
 	switch {
 	case err != nil:
 	case failure != nil:
@@ -119,11 +119,11 @@ func (r *ruleSearch) answer() Answered {
 
 // offerFailure makes a failing run the query's answer.
 func (s *Search) offerFailure(f *searchplan.Failure) modelcheck.Answer {
-	s.otherConfigRun = &Elsewhere{Script: f.Script(), At: f.Shared}
+	s.otherConfigRun = &FoundVariant{Script: f.Script(), At: f.Shared}
 	if f.Origin == searchplan.Beginning {
 		s.from = s.at.Line()[0]
 	}
-	if f.Origin <= searchplan.Beginning { // Walk can add it to the user's timeline too
+	if f.Origin <= searchplan.Beginning { // AddFoundRun can add it to the user's timeline too
 		s.run = f.Steps
 	}
 

@@ -24,7 +24,7 @@ func listSwitchesOfListings(t testing.TB) (clusters []string) {
 		return ok
 	}
 	for _, p := range presets.Protocols() {
-		if p.Outside || !slices.ContainsFunc(play(t, p.Name, 1).Time.Start().World.System().Nodes(), hasListing) {
+		if p.Outside || !slices.ContainsFunc(play(t, p.Name, 1).Timeline.Start().World.System().Nodes(), hasListing) {
 			continue
 		}
 		hasClassics := slices.ContainsFunc(p.Rules, func(r engine.Rule) bool { return r.Classic })
@@ -43,7 +43,7 @@ func hasSucceeded(op *engine.Op) bool { return op.Outcome == engine.OK }
 func (c cluster) finishRequest() cluster {
 	c.t.Helper()
 	for range 600 {
-		if slices.ContainsFunc(c.Time.Cursor().World.History().Ops(), hasSucceeded) {
+		if slices.ContainsFunc(c.Timeline.Cursor().World.History().Ops(), hasSucceeded) {
 			return c
 		}
 		c.Elapse(100 * time.Millisecond)
@@ -62,7 +62,7 @@ func followToEnd(t testing.TB, source *script.Script) cluster {
 
 // canAnswerRequest reports whether a pending request can succeed without another fault or a repair.
 func (c cluster) canAnswerRequest() bool {
-	w := c.Time.Cursor().World
+	w := c.Timeline.Cursor().World
 	start, err := modelcheck.From(w, engine.Menu{NoRepair: true, Bounds: []engine.Bound{{Limit: "ballots", N: 4}}}, engine.Bag)
 	if err != nil {
 		c.t.Fatal(err)
@@ -77,14 +77,14 @@ func (c cluster) canAnswerRequest() bool {
 
 // expectRuleIsNeeded checks that w offers a run which fails as its answer says, and does not with the rule on.
 func (c cluster) expectRuleIsNeeded(rule string) {
-	t, askedAt := c.t, c.Time.Cursor()
+	t, askedAt := c.t, c.Timeline.Cursor()
 	answer, _ := c.answerSafetyCheck()
-	if !c.Inquiry.OffersFoundVariant() || c.Time.Cursor() != askedAt || len(answer.Statement) > 200 {
-		t.Fatalf("got %q at step %d, want three lines and a run at step %d", answer.Statement, c.Time.Cursor().Step, askedAt.Step)
+	if !c.Inquiry.OffersFoundVariant() || c.Timeline.Cursor() != askedAt || len(answer.Statement) > 200 {
+		t.Fatalf("got %q at step %d, want three lines and a run at step %d", answer.Statement, c.Timeline.Cursor().Step, askedAt.Step)
 	}
 
 	without := followToEnd(t, c.Inquiry.TakeFoundVariant().Script)
-	sys := without.Time.Cursor().World.System()
+	sys := without.Timeline.Cursor().World.System()
 	for _, off := range sys.Config().Off {
 		if !strings.Contains(answer.Statement, off) {
 			t.Errorf("got %q, want it to name %s, which is off in its run", answer.Statement, off)
@@ -96,7 +96,7 @@ func (c cluster) expectRuleIsNeeded(rule string) {
 	}
 	with := followToEnd(t, variant.Script)
 
-	violations := narrate.Violations(without.Time.Cursor())
+	violations := narrate.Violations(without.Timeline.Cursor())
 	if strings.HasPrefix(answer.Short, "Progress fails") {
 		if len(violations) > 0 || without.canAnswerRequest() || !with.canAnswerRequest() {
 			t.Errorf("%q: want a safe run that is stuck only without the rule", answer.Short)
@@ -105,8 +105,8 @@ func (c cluster) expectRuleIsNeeded(rule string) {
 	}
 
 	named := slices.IndexFunc(sys.Properties(), func(p engine.Property) bool { return strings.Contains(answer.Short, "violates '"+p.Name+"'") })
-	if !slices.Contains(violations, named) || slices.Contains(narrate.Violations(with.Time.Cursor()), named) {
-		t.Fatalf("%q: got the violations %v after %d steps, want %d, and only without the rule", answer.Short, violations, without.Time.Cursor().Step, named)
+	if !slices.Contains(violations, named) || slices.Contains(narrate.Violations(with.Timeline.Cursor()), named) {
+		t.Fatalf("%q: got the violations %v after %d steps, want %d, and only without the rule", answer.Short, violations, without.Timeline.Cursor().Step, named)
 	}
 	declaresHarm := sys.Protocol().Name != "multi-paxos"
 	if declaresHarm && !checkplan.IsHarm(sys, &sys.Properties()[named]) {
@@ -167,7 +167,7 @@ func TestRunWithoutTombstonesEndsWithTheDelete(t *testing.T) {
 		c.runToStep(step)
 		answer, _ := c.answerSafetyCheck()
 		failing := followToEnd(t, c.Inquiry.TakeFoundVariant().Script)
-		if got := failing.DescribeViolation(failing.Time.Cursor()); !strings.Contains(got, "deleted stays deleted") {
+		if got := failing.DescribeViolation(failing.Timeline.Cursor()); !strings.Contains(got, "deleted stays deleted") {
 			t.Errorf("step %d: got %q after %q, want a deleted value that comes back", step, got, answer.Short)
 		}
 	}

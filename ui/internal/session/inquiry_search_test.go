@@ -21,7 +21,7 @@ func TestWalkInterimResult(t *testing.T) {
 	}
 	found := engine.Choice{Verb: engine.CallOp, From: "P1", Kind: "propose", Key: "pear"}
 	told, ended := make(chan bool), make(chan bool)
-	search, err := s.Inquiry.startQuery(s.Time.Cursor(), modelcheck.About{}, func(ctx context.Context, _ *engine.World, o explore.Options) (r, _ *explore.Report, err error) {
+	search, err := s.Inquiry.startQuery(s.Timeline.Cursor(), modelcheck.About{}, func(ctx context.Context, _ *engine.World, o explore.Options) (r, _ *explore.Report, err error) {
 		o.Early(explore.Early{Report: &explore.Report{Found: true, Trace: []engine.Choice{found}}})
 		told <- true
 		<-ctx.Done()
@@ -32,12 +32,12 @@ func TestWalkInterimResult(t *testing.T) {
 	}
 	go func() { search(); ended <- true }()
 	<-told
-	if v := s.Inquiry.QueryAtCursor(); v == nil || !v.Run || !strings.Contains(v.Answer, "YES, in 1 step.") {
+	if v := s.Inquiry.QueryAtCursor(); v == nil || !v.HasRun || !strings.Contains(v.Answer, "YES, in 1 step.") {
 		t.Fatalf("Inquiry = %+v, want a run of 1 step", v)
 	}
 	s.Inquiry.AddFoundRun()
 	<-ended
-	if next := s.Time.Cursor().Children(); len(next) == 0 || s.Inquiry.OffersFoundRun() {
+	if next := s.Timeline.Cursor().Children(); len(next) == 0 || s.Inquiry.OffersFoundRun() {
 		t.Errorf("no run lies ahead, or it is offered again: %v", next)
 	}
 }

@@ -17,13 +17,13 @@ import (
 )
 
 // Variant is a run under another configuration. Its script is the run's own, without what the user and the scheduler
-// have added, which Session.Resume repeats. Its first entry is narration that names the change, and later narration
+// have added, which Journal.Resume repeats. Its first entry is narration that names the change, and later narration
 // names the choices that are no longer possible.
 type Variant struct {
-	Script     *script.Script
-	cursorStep int // the step of Script at the old cursor, or at departure if that is earlier
-	Lost       int // how many choices before the cursor are no longer possible; Resume adds the user's
-	Change     string
+	Script      *script.Script
+	cursorStep  int // the step of Script at the old cursor, or at departure if that is earlier
+	LostChoices int // how many choices before the cursor are no longer possible; Resume adds the user's
+	Change      string
 
 	departure   *timeline.Point // the point at which the old run leaves its script, or nil
 	translation *translation    // a pointer, since Variant must stay comparable
@@ -32,7 +32,7 @@ type Variant struct {
 // plannedChoices returns the choices of the current line followed by the script's remaining ones, and how many
 // precede the cursor.
 func (in *Inquiry) plannedChoices() (choices []engine.Choice, here int) {
-	for _, p := range in.session.Time.Line()[1:] {
+	for _, p := range in.session.Timeline.Line()[1:] {
 		choices = append(choices, p.Choice)
 	}
 	for _, e := range in.entriesAfterLine() {
@@ -40,13 +40,13 @@ func (in *Inquiry) plannedChoices() (choices []engine.Choice, here int) {
 			choices = append(choices, e.Choice)
 		}
 	}
-	return choices, in.session.Time.Cursor().Step
+	return choices, in.session.Timeline.Cursor().Step
 }
 
 // entriesAfterLine returns the entries that the script has yet to play at the end of the current line, before it jumps.
 func (in *Inquiry) entriesAfterLine() []script.Entry {
 	var entries []script.Entry
-	for _, stop := range in.session.History.Line()[len(in.session.Time.Line()):] {
+	for _, stop := range in.session.History.Line()[len(in.session.Timeline.Line()):] {
 		for _, ev := range stop.AppendEvents(nil) {
 			entries = append(entries, *ev.Entry)
 		}
@@ -66,7 +66,7 @@ func (in *Inquiry) EmptyScriptUnder(cfg engine.Config, protocols script.Registry
 	if _, err := sc.World(protocols); err != nil {
 		return nil, "", err
 	}
-	old := in.session.Time.Cursor().World.System()
+	old := in.session.Timeline.Cursor().World.System()
 	return sc, describeChanges(old.Protocol(), old.Config(), cfg), nil
 }
 
@@ -89,7 +89,7 @@ func (in *Inquiry) newVariant(cfg engine.Config, protocols script.Registry, mode
 
 	// In a reopened recording, the steps that are still to come belong to the user's experiment.
 	if slices.ContainsFunc(s.Script.Entries, func(e script.Entry) bool { return e.Author == script.You }) {
-		s.playAhead(s.Time.Cursor().Step + recfile.MaxRest)
+		s.playAhead(s.Timeline.Cursor().Step + recfile.MaxRest)
 	}
 
 	departure, rest := in.findDeparture()
@@ -106,11 +106,11 @@ func (in *Inquiry) newVariant(cfg engine.Config, protocols script.Registry, mode
 		return nil, err
 	}
 
-	cursor := min(s.Time.Cursor().Step, end.Step)
+	cursor := min(s.Timeline.Cursor().Step, end.Step)
 	v := &Variant{Script: sc, Change: change, cursorStep: t.stepsAfter[cursor], departure: departure, translation: t}
 	for i := range cursor {
 		if t.missing[i] {
-			v.Lost++
+			v.LostChoices++
 		}
 	}
 
@@ -119,9 +119,9 @@ func (in *Inquiry) newVariant(cfg engine.Config, protocols script.Registry, mode
 		opening += " It also takes some further steps."
 	}
 	v.addNarration(opening)
-	v.addMark(s.Time.Start().Name)
-	v.addEntries(notes[s.Time.Start()])
-	v.addTranslation(t, steps, s.Time.Start().State().Protocol())
+	v.addMark(s.Timeline.Start().Name)
+	v.addEntries(notes[s.Timeline.Start()])
+	v.addTranslation(t, steps, s.Timeline.Start().State().Protocol())
 	return v, nil
 }
 
@@ -187,9 +187,9 @@ func formatParam(c engine.Config, name string) string {
 	return cmp.Or(strings.Join(c.Words(name), ","), "nothing")
 }
 
-// ChangeLines returns the completions of the last word of a configuration change: a rule to toggle,
+// CompleteConfigChange returns the completions of the last word of a configuration change: a rule to toggle,
 // a parameter with its values, or a network.
-func ChangeLines(sys *engine.System, line string) []string {
+func CompleteConfigChange(sys *engine.System, line string) []string {
 	var words []string
 	for _, p := range sys.Protocol().Params {
 		if len(p.Choices) == 0 {
@@ -210,13 +210,13 @@ func ChangeLines(sys *engine.System, line string) []string {
 		}
 	}
 	head := line[:strings.LastIndexByte(line, ' ')+1]
-	return debugger.WithPrefix(debugger.PrependAll(head, words), line)
+	return debugger.FilterByPrefix(debugger.PrependAll(head, words), line)
 }
 
 // followScriptTo plays a script without branches up to a step.
 func (in *Inquiry) followScriptTo(step int) {
 	s := in.session
-	for s.Time.Cursor().Step < step && s.NextUnrevealedMove() != nil {
+	for s.Timeline.Cursor().Step < step && s.NextUnrevealedMove() != nil {
 		s.FollowScript()
 	}
 }
@@ -227,29 +227,29 @@ func (in *Inquiry) OriginalScript() *script.Script { return cmp.Or(in.origin, in
 // maxReplaySteps is the length of the longest run that is replayed to see the effect of a rule.
 const maxReplaySteps = 500
 
-// Otherwise is where a run diverges if one rule is toggled.
-type Otherwise struct {
+// Divergence is where a run diverges if one rule is toggled.
+type Divergence struct {
 	At   int          // the first step that differs; 0 if none does
 	Step *engine.Step // that step with the rule toggled; nil if it is impossible
 }
 
 // FindEffectOfRule replays the run up to point to with rule toggled, and returns the first step that differs.
-func (in *Inquiry) FindEffectOfRule(rule string, to *timeline.Point) Otherwise {
+func (in *Inquiry) FindEffectOfRule(rule string, to *timeline.Point) Divergence {
 	if to.Step > maxReplaySteps {
-		return Otherwise{}
+		return Divergence{}
 	}
 	w, err := engine.New(to.World.System().Protocol(), script.Flipped(to.World.System().Config(), rule))
 	if err != nil {
-		return Otherwise{}
+		return Divergence{}
 	}
 	for _, p := range to.Line()[1:] {
 		step, same := in.replayStep(w, p)
 		if !same {
-			return Otherwise{p.Step, step}
+			return Divergence{p.Step, step}
 		}
 		w = step.World()
 	}
-	return Otherwise{}
+	return Divergence{}
 }
 
 // replayStep takes the choice that led to p in state w, and reports whether the step has the same

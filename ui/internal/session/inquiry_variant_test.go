@@ -16,17 +16,17 @@ func TestUnchangedVariantIsTheSameRun(t *testing.T) {
 		for range 15 {
 			s.Forward()
 		}
-		v, err := s.Inquiry.VariantUnder(s.Time.Cursor().World.System().Config(), presets.Protocols())
+		v, err := s.Inquiry.VariantUnder(s.Timeline.Cursor().World.System().Config(), presets.Protocols())
 		if err != nil {
 			t.Errorf("%s: %v", preset.Name, err)
 			continue
 		}
 		again := beginSession(t, v.Script)
-		for again.Time.Cursor().Step < v.cursorStep && again.NextUnrevealedMove() != nil {
+		for again.Timeline.Cursor().Step < v.cursorStep && again.NextUnrevealedMove() != nil {
 			again.FollowScript()
 		}
-		if v.Lost > 0 || v.Change != "" || again.Time.Cursor().World.Fingerprint() != s.Time.Cursor().World.Fingerprint() {
-			t.Errorf("%s: got %d lost choices, change %q and step %d; want none, none and the same state at step %d", preset.Name, v.Lost, v.Change, again.Time.Cursor().Step, s.Time.Cursor().Step)
+		if v.LostChoices > 0 || v.Change != "" || again.Timeline.Cursor().World.Fingerprint() != s.Timeline.Cursor().World.Fingerprint() {
+			t.Errorf("%s: got %d lost choices, change %q and step %d; want none, none and the same state at step %d", preset.Name, v.LostChoices, v.Change, again.Timeline.Cursor().Step, s.Timeline.Cursor().Step)
 		}
 		if slices.ContainsFunc(again.Lesson.VisibleEntries(), func(e *script.Entry) bool { return strings.HasPrefix(e.Text, "Left out") }) {
 			t.Errorf("%s: the replay left out a choice", preset.Name)

@@ -31,8 +31,8 @@ type Journal struct {
 	Disk      *userdata.Journal        // nil until the file is created
 	OnDemand  bool                     // only a step, an input or an edit of the user's own creates the file
 	headerLen int                      // length of the header, without which the log is unreadable
-	Wrong     error                    // the error of the last write; nil if the file is complete
-	reported  bool                     // News has reported Wrong
+	WriteErr  error                    // the error of the last write; nil if the file is complete
+	reported  bool                     // TakeSaveNotice has reported WriteErr
 
 	partEnds []int  // the offsets in log at which a file is full
 	part     int    // the index of the file that Disk writes
@@ -49,11 +49,11 @@ func ReadRecording(path string) (*script.Script, error) {
 // Start starts recording the run. program identifies the writer, and name is the scenario
 // or file. If create is nil, no file is written.
 func (j *Journal) Start(program, name string, create func() (*os.File, error)) {
-	j.StartAs(recordingHeader(program, j.session.Script, name), create)
+	j.StartWithHeader(recordingHeader(program, j.session.Script, name), create)
 }
 
-// StartAs is Start with a header that has the keys "made" and "from".
-func (j *Journal) StartAs(made script.Head, create func() (*os.File, error)) {
+// StartWithHeader is Start with a header that has the keys "made" and "from".
+func (j *Journal) StartWithHeader(made script.Head, create func() (*os.File, error)) {
 	j.made, j.Create = made, create
 	j.session.History.StartLog(made, create != nil, j)
 }
@@ -89,14 +89,14 @@ func isNarratedGuide(s *script.Script, name string) bool {
 }
 
 // Write appends complete lines, or at first the header. After a disk
-// error it writes to memory only, until Session.Retry succeeds.
+// error it writes to memory only, until Journal.Retry succeeds.
 func (j *Journal) Write(line []byte) (int, error) {
 	if j.log.Len()+len(line)-j.lastPartStart() > maxPartSize {
 		j.partEnds = append(j.partEnds, j.log.Len())
 	}
 	j.log.Write(line)
 	j.headerLen = cmp.Or(j.headerLen, j.log.Len())
-	if j.Wrong == nil {
+	if j.WriteErr == nil {
 		j.syncFile()
 	}
 	return len(line), nil
@@ -134,8 +134,8 @@ func (j *Journal) syncFile() {
 		return
 	}
 	for j.part < len(j.partEnds) {
-		j.Wrong = j.Disk.Close(j.fileText(), j.headerLen)
-		if j.Wrong != nil {
+		j.WriteErr = j.Disk.Close(j.fileText(), j.headerLen)
+		if j.WriteErr != nil {
 			return
 		}
 		j.partText = recfile.ContinuationHeader(j.log.Bytes()[:j.headerLen], j.Disk.Path())
@@ -143,12 +143,12 @@ func (j *Journal) syncFile() {
 		j.part++
 		j.Disk = userdata.NewJournal(j.Create)
 	}
-	j.Wrong = j.Disk.Keep(j.fileText())
+	j.WriteErr = j.Disk.Keep(j.fileText())
 }
 
 // retrySync syncs the file if the last write failed.
 func (j *Journal) retrySync() {
-	if j.Wrong != nil {
+	if j.WriteErr != nil {
 		j.syncFile()
 	}
 }
@@ -170,14 +170,14 @@ func (j *Journal) ensureFileForProgress() {
 	}
 }
 
-// News returns a message, once, if saving has failed or recovered. Otherwise
+// TakeSaveNotice returns a message, once, if saving has failed or recovered. Otherwise
 // it returns "".
-func (j *Journal) News() string {
+func (j *Journal) TakeSaveNotice() string {
 	switch {
-	case j.Wrong != nil && !j.reported:
+	case j.WriteErr != nil && !j.reported:
 		j.reported = true
-		return fmt.Sprintf(msgNotKept, j.Wrong)
-	case j.Wrong == nil && j.reported:
+		return fmt.Sprintf(msgNotKept, j.WriteErr)
+	case j.WriteErr == nil && j.reported:
 		j.reported = false
 		return fmt.Sprintf(msgKeptAgain, j.Disk.Path())
 	}
@@ -194,27 +194,27 @@ func (j *Journal) Path() string {
 
 // Close closes the file. If that fails, it tries to save the run in
 // another folder, and returns what happened.
-func (j *Journal) Close() *Unkept {
+func (j *Journal) Close() *SaveError {
 	if j.Disk == nil {
 		return nil
 	}
 	end := script.End()
 	_, _ = j.Write([]byte(end.String() + "\n")) // j.Wrong has any error
 	j.retrySync()
-	err := j.Wrong
+	err := j.WriteErr
 	if j.part == len(j.partEnds) {
 		err = j.Disk.Close(j.fileText(), j.headerLen)
 	}
 	begun := j.Disk.Path()
-	j.Disk, j.Create, j.Wrong = nil, nil, nil
+	j.Disk, j.Create, j.WriteErr = nil, nil, nil
 	j.reported = false
 	if err == nil {
 		return nil
 	}
 	if path, err2 := userdata.Rescue(j.Text()); err2 == nil {
-		return &Unkept{What: "the run", Why: err, Path: path, Whole: true}
+		return &SaveError{What: "the run", Why: err, Path: path, IsComplete: true}
 	}
-	return &Unkept{What: "the run", Why: err, Path: begun}
+	return &SaveError{What: "the run", Why: err, Path: begun}
 }
 
 // HasBegun reports whether the run is being recorded, if only in memory.
@@ -223,12 +223,12 @@ func (j *Journal) HasBegun() bool { return j.headerLen > 0 }
 // Text returns the recording so far.
 func (j *Journal) Text() string { return j.log.String() }
 
-// Whole returns the recording so far as a complete file, with its end marker.
-func (j *Journal) Whole() string { return script.Ended(j.Text()) }
+// CompleteText returns the recording so far as a complete file, with its end marker.
+func (j *Journal) CompleteText() string { return script.Ended(j.Text()) }
 
 // Describe describes whether and where the run is being saved.
 func (j *Journal) Describe() string {
-	switch name, err := j.Path(), j.Wrong; {
+	switch name, err := j.Path(), j.WriteErr; {
 	case err != nil && name != "":
 		return fmt.Sprintf("part of this run is missing in %s: %s; synod keeps trying to write it", name, err)
 	case err != nil:
@@ -239,20 +239,20 @@ func (j *Journal) Describe() string {
 	return "this run is not being recorded yet"
 }
 
-// Unkept is an error that describes data that could not be saved in its usual place.
-type Unkept struct {
-	What  string // such as "the run"
-	Why   error
-	Path  string // where all or part of it is; may be empty
-	Whole bool   // no step of a run is lost
+// SaveError is an error that describes data that could not be saved in its usual place.
+type SaveError struct {
+	What       string // such as "the run"
+	Why        error
+	Path       string // where all or part of it is; may be empty
+	IsComplete bool   // no step of a run is lost
 }
 
 // Error describes the failure and where the data is.
-func (u *Unkept) Error() string {
+func (u *SaveError) Error() string {
 	switch {
 	case u.Path == "":
 		return fmt.Sprintf("%s could not be saved: %s", u.What, u.Why)
-	case u.Whole:
+	case u.IsComplete:
 		return fmt.Sprintf("%s is not among your recordings: %s; all of it is in %s", u.What, u.Why, u.Path)
 	}
 	return fmt.Sprintf("%s could not be saved: %s; only its beginning is in %s", u.What, u.Why, u.Path)

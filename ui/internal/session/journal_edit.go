@@ -130,7 +130,7 @@ func (j *Journal) BranchStatus(b *timeline.Branch) string {
 	}
 
 	status := "undone"
-	if d.Status(b.Points[first]) == script.Removed {
+	if d.CutStatus(b.Points[first]) == script.Removed {
 		status = "removed"
 	}
 	return fmt.Sprintf("%s from step %d on", status, b.Points[first].Step)
@@ -142,7 +142,7 @@ func (j *Journal) ExplainWhyKept(b *timeline.Branch) (whyNotPrunable string) {
 		return "Branch " + b.Name + " cannot be removed: all others start from it."
 	}
 
-	subtree := j.session.Time.With(b) // b and its descendants, which would be pruned with it
+	subtree := j.session.Timeline.With(b) // b and its descendants, which would be pruned with it
 	for _, branch := range subtree {
 		if slices.ContainsFunc(branch.Points, j.session.IsScripted) {
 			return "Branch " + branch.Name + " cannot be removed: it belongs to the script."
@@ -156,7 +156,7 @@ func (j *Journal) ExplainWhyKept(b *timeline.Branch) (whyNotPrunable string) {
 func (j *Journal) Prune(b *timeline.Branch) (msg string) {
 	s := j.session
 	s.Inquiry.CancelSearch()
-	subtree := s.Time.With(b) // b and its descendants
+	subtree := s.Timeline.With(b) // b and its descendants
 	if err := s.History.Remove(b); err != nil {
 		return err.Error()
 	}

@@ -26,5 +26,5 @@ func (j *Journal) Notice() string { return j.notice }
 
 // OpeningNotice returns what the user should know about the whole script, or "".
 func (j *Journal) OpeningNotice() string {
-	return cmp.Or(j.scriptNotice, script.DescribeEdition(j.session.Time.Start().State().System()))
+	return cmp.Or(j.scriptNotice, script.DescribeEdition(j.session.Timeline.Start().State().System()))
 }

@@ -13,7 +13,7 @@ import (
 	"synod/ui/internal/storage/recfile"
 )
 
-// SourceOf returns the script that a recording followed, for Session.Continue. That is file or, if
+// SourceOf returns the script that a recording followed, for Journal.RestoreRecording. That is file or, if
 // file is nil, the built-in scenario that the recording names or that is called name. Changes of
 // its settings, before or during the run, are applied again. It returns nil if the script differs
 // in more than that and its prose, or cannot take the recorded steps.
@@ -48,7 +48,7 @@ func SourceOf(recording, file *script.Script, name string, protocols script.Regi
 		return nil
 	}
 	trial.Begin()
-	if !trial.Journal.Retake(recording) {
+	if !trial.Journal.ReplayRecording(recording) {
 		return nil
 	}
 	if trial.NextUnrevealedMove() == nil && lacksNarrationOf(recording, &source) {
@@ -133,7 +133,7 @@ func findFollowed(scripts []*script.Script, recording *script.Script, protocols 
 	countFollowed := func(s *script.Script) (steps int) {
 		if trial, err := Open(s, protocols); err == nil {
 			trial.Begin()
-			trial.Journal.Retake(recording)
+			trial.Journal.ReplayRecording(recording)
 			steps = trial.furthest.ID
 		}
 		return steps

@@ -45,13 +45,13 @@ func TestReleasedAdaptedRecordingsResumeWithTheirScript(t *testing.T) {
 			}
 
 			s := beginRecorded(t, source, c.name)
-			s.Journal.Continue(recording)
-			at := s.Time.Cursor()
-			if at.Step != c.step || at.State().Fingerprint() != played.Time.Cursor().State().Fingerprint() || source.Choices() != c.scriptSteps {
+			s.Journal.RestoreRecording(recording)
+			at := s.Timeline.Cursor()
+			if at.Step != c.step || at.State().Fingerprint() != played.Timeline.Cursor().State().Fingerprint() || source.Choices() != c.scriptSteps {
 				t.Errorf("%s: resumed at step %d of a script with %d, want %d and %d, in the recorded state", c.file, at.Step, source.Choices(), c.step, c.scriptSteps)
 			}
-			if left := s.LastScriptedUpToCursor().Step; s.Furthest().Step != left || left < 5 {
-				t.Errorf("%s: the script is at step %d, and was left at %d; want the same step, from 5 on", c.file, s.Furthest().Step, left)
+			if left := s.LastScriptedUpToCursor().Step; s.LastRevealedPoint().Step != left || left < 5 {
+				t.Errorf("%s: the script is at step %d, and was left at %d; want the same step, from 5 on", c.file, s.LastRevealedPoint().Step, left)
 			}
 		}
 	}

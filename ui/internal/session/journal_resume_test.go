@@ -41,7 +41,7 @@ func resumeSession(t *testing.T, old *Session, name string) *Session {
 		t.Fatalf("got no source, want %s, for:\n%s", name, old.Journal.Text())
 	}
 	s := beginRecorded(t, source, name)
-	s.Journal.Continue(recording)
+	s.Journal.RestoreRecording(recording)
 	return s
 }
 
@@ -55,7 +55,7 @@ func TestResumeKeepsRemainingScript(t *testing.T) {
 				continue
 			}
 			resumed := resumeSession(t, s, p.Name)
-			if got, want := resumed.Time.Cursor().ID(), s.Time.Cursor().ID(); got != want || resumed.LastStep() != s.LastStep() || len(resumed.Lesson.VisibleEntries()) != len(s.Lesson.VisibleEntries()) {
+			if got, want := resumed.Timeline.Cursor().ID(), s.Timeline.Cursor().ID(); got != want || resumed.LastStep() != s.LastStep() || len(resumed.Lesson.VisibleEntries()) != len(s.Lesson.VisibleEntries()) {
 				t.Errorf("%s: resumed at %s of %d with %d notes, want %s of %d with %d", p.Name, got, resumed.LastStep(), len(resumed.Lesson.VisibleEntries()), want, s.LastStep(), len(s.Lesson.VisibleEntries()))
 				break
 			}
@@ -71,12 +71,12 @@ func TestResumeKeepsDetourAndRemark(t *testing.T) {
 	s.Execute("crash A3")
 	s.Execute("> my remark")
 	s = resumeSession(t, resumeSession(t, s, p.Name), p.Name)
-	if got := s.Time.Cursor().Choice.Line(); got != "crash A3" || !s.HasLeftScript() || !strings.Contains(s.Journal.Text(), "my remark") {
+	if got := s.Timeline.Cursor().Choice.Line(); got != "crash A3" || !s.HasLeftScript() || !strings.Contains(s.Journal.Text(), "my remark") {
 		t.Errorf("resumed after %q, off the script = %v; want crash A3, true and the remark in:\n%s", got, s.HasLeftScript(), s.Journal.Text())
 	}
 	s.ReturnToScript()
-	if s.Time.Cursor().Step != 3 || s.LastStep() != p.Script.Choices() {
-		t.Errorf("the script is at step %d of %d, want 3 of %d", s.Time.Cursor().Step, s.LastStep(), p.Script.Choices())
+	if s.Timeline.Cursor().Step != 3 || s.LastStep() != p.Script.Choices() {
+		t.Errorf("the script is at step %d of %d, want 3 of %d", s.Timeline.Cursor().Step, s.LastStep(), p.Script.Choices())
 	}
 }
 
@@ -89,8 +89,8 @@ func TestResumeAppliesOverridesAgain(t *testing.T) {
 	s := beginRecorded(t, changed, p.Name)
 	s.PlayTo("3")
 	s = resumeSession(t, resumeSession(t, s, p.Name), p.Name)
-	if got, want := s.Script.Print(), changed.Print(); got != want || s.Time.Cursor().Step != 3 {
-		t.Errorf("resumed at step %d of\n%s\nwant step 3 of\n%s", s.Time.Cursor().Step, got, want)
+	if got, want := s.Script.Print(), changed.Print(); got != want || s.Timeline.Cursor().Step != 3 {
+		t.Errorf("resumed at step %d of\n%s\nwant step 3 of\n%s", s.Timeline.Cursor().Step, got, want)
 	}
 }
 
@@ -98,14 +98,14 @@ func TestResumeKeepsRemainingStepsOfVariant(t *testing.T) {
 	checked := 0
 	for _, p := range testenv.Sample(t, allPresets()[:12], 12) {
 		old := beginRecorded(t, p.Script, p.Name)
-		rules := old.Time.Start().World.System().Protocol().Switches()
+		rules := old.Timeline.Start().World.System().Protocol().Switches()
 		if len(rules) == 0 {
 			continue
 		}
 		for range p.Script.Choices() * 3 / 4 {
 			old.FollowScript()
 		}
-		v, err := old.Inquiry.VariantUnder(script.Flipped(old.Time.Start().World.System().Config(), rules[0]), presets.Protocols())
+		v, err := old.Inquiry.VariantUnder(script.Flipped(old.Timeline.Start().World.System().Config(), rules[0]), presets.Protocols())
 		if err != nil {
 			continue // the rule does not apply under the scenario's parameters
 		}
@@ -113,10 +113,10 @@ func TestResumeKeepsRemainingStepsOfVariant(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		s.Journal.StartAs(v.Script.Head, nil)
+		s.Journal.StartWithHeader(v.Script.Head, nil)
 		s.Journal.Resume(v, old)
 		resumed := resumeSession(t, resumeSession(t, s, p.Name), p.Name)
-		if got, want := resumed.Time.Cursor().Step, s.Time.Cursor().Step; got != want || resumed.LastStep() < s.LastStep() || resumed.HasLeftScript() {
+		if got, want := resumed.Timeline.Cursor().Step, s.Timeline.Cursor().Step; got != want || resumed.LastStep() < s.LastStep() || resumed.HasLeftScript() {
 			t.Errorf("%s: resumed at step %d of %d (off the script: %t), want %d of at least %d", p.Name, got, resumed.LastStep(), resumed.HasLeftScript(), want, s.LastStep())
 		}
 		checked++
@@ -169,8 +169,8 @@ func TestReleasedRecordingsWithChangedSettingsResume(t *testing.T) {
 			continue
 		}
 		s := beginRecorded(t, source, p.Name)
-		s.Journal.Continue(recording)
-		if step := s.Time.Cursor().Step; step != 3 || s.LastStep() <= 3 || source.Head.Config.On("persist-vote") {
+		s.Journal.RestoreRecording(recording)
+		if step := s.Timeline.Cursor().Step; step != 3 || s.LastStep() <= 3 || source.Head.Config.On("persist-vote") {
 			t.Errorf("%s: resumed at step %d of %d with %v off, want step 3, more to come and persist-vote off", file, step, s.LastStep(), source.Head.Config.Off)
 		}
 	}

@@ -11,10 +11,10 @@ import (
 	"synod/ui/internal/storage/recfile"
 )
 
-// Continue restores a recorded run in a session of its SourceOf, which has just begun. The branches,
+// RestoreRecording restores a recorded run in a session of its SourceOf, which has just begun. The branches,
 // answers, marks, remarks and the trim are back, and the rest of the script is still to come. No file is
 // created until the next step.
-func (j *Journal) Continue(recording *script.Script) {
+func (j *Journal) RestoreRecording(recording *script.Script) {
 	s := j.session
 	create := j.Create
 	j.Create = nil
@@ -24,7 +24,7 @@ func (j *Journal) Continue(recording *script.Script) {
 	for i := range r.recording.Entries {
 		e := &r.recording.Entries[i]
 		if recfile.IsMoveToTrim(e) {
-			left = s.Time.Cursor()
+			left = s.Timeline.Cursor()
 		}
 		if e.Moves() {
 			r.repeatDeletions()
@@ -53,9 +53,9 @@ func (j *Journal) Continue(recording *script.Script) {
 	j.Create = create
 }
 
-// Retake replays a recording in this session, and reports whether every step was possible. It
+// ReplayRecording replays a recording in this session, and reports whether every step was possible. It
 // starts at step 0, even if the script begins later.
-func (j *Journal) Retake(of *script.Script) bool {
+func (j *Journal) ReplayRecording(of *script.Script) bool {
 	r := newRetaker(j.session, of)
 	for i := range r.recording.Entries {
 		if !r.retakeEntry(&r.recording.Entries[i]) {
@@ -84,8 +84,8 @@ type retaker struct {
 }
 
 func newRetaker(s *Session, recording *script.Script) *retaker {
-	recording, _ = recfile.Upgrade(recording, s.Time.Start().State(), s.Script)
-	start := s.Time.Start()
+	recording, _ = recfile.Upgrade(recording, s.Timeline.Start().State(), s.Script)
+	start := s.Timeline.Start()
 	s.goToVisit(0)
 	s.refresh()
 
@@ -107,7 +107,7 @@ func (r *retaker) isScriptText(e *script.Entry) bool {
 		return true
 	}
 
-	at := r.Time.Cursor()
+	at := r.Timeline.Cursor()
 	if !r.isReworded || !isFromFile(*e) || !r.IsScripted(at) { // an edit has no line
 		return false
 	}
@@ -141,7 +141,7 @@ func (r *retaker) repeatTrim(recording *script.Script) {
 	}
 
 	if h.Begin != old.Begin || h.End != old.End {
-		r.Journal.ReplaceTrim(rundoc.NewTrim(h.Begin, h.End, doc.LineThrough(r.Time.Cursor())))
+		r.Journal.ReplaceTrim(rundoc.NewTrim(h.Begin, h.End, doc.LineThrough(r.Timeline.Cursor())))
 	}
 }
 
@@ -157,7 +157,7 @@ func (r *retaker) deleteTexts(isDeleted func(script.EntryKind) bool) {
 // followVisit moves to the script's next visit, if that comes from the cursor and is accepted. It reports whether it did.
 func (r *retaker) followVisit(accepts func(*rundoc.Visit) bool) bool {
 	next := r.findNextVisit()
-	if next == nil || r.History.Opened().Visits()[r.followed].At != r.Time.Cursor() || !accepts(next) {
+	if next == nil || r.History.Opened().Visits()[r.followed].At != r.Timeline.Cursor() || !accepts(next) {
 		return false
 	}
 
@@ -189,9 +189,9 @@ func (r *retaker) retakeEntry(e *script.Entry) bool {
 
 	switch e.Kind {
 	case script.Choose:
-		before := r.Time.Cursor()
+		before := r.Timeline.Cursor()
 		r.retakeStep(e)
-		at := r.Time.Cursor()
+		at := r.Timeline.Cursor()
 		r.names.Add(at)
 		return at != before
 	case script.Back:
@@ -203,14 +203,14 @@ func (r *retaker) retakeEntry(e *script.Entry) bool {
 		r.retakeAnswer(e)
 	case script.Keep:
 		if !r.isScriptARecording() || r.findNextVisit() == nil { // any other is the script's own, which may undo it later
-			r.History.Restore(r.Time.Cursor())
+			r.History.Restore(r.Timeline.Cursor())
 		}
 	case script.Mark:
-		if r.Time.Find(e.Text) == nil {
+		if r.Timeline.Find(e.Text) == nil {
 			r.cmdMark(e.Text)
 		}
 	case script.Delay, script.Queue, script.WhatIf:
-		r.adoptSettingsOf(e, r.Time.Cursor())
+		r.adoptSettingsOf(e, r.Timeline.Cursor())
 		own := *e
 		own.Line = 0 // it is not the open script's
 		r.inputs, r.hasInputs = recfile.AddInput(r.inputs, own), true
@@ -220,7 +220,7 @@ func (r *retaker) retakeEntry(e *script.Entry) bool {
 
 // isScriptStep reports whether e, with the inputs before it, is the open script's next step.
 func (r *retaker) isScriptStep(e *script.Entry) bool {
-	next, at := r.findNextVisit(), r.Time.Cursor()
+	next, at := r.findNextVisit(), r.Timeline.Cursor()
 	if e.Kind != script.Choose || next == nil || !next.IsStep || next.At.Parent != at || r.History.Opened().Visits()[r.followed].At != at {
 		return false
 	}
@@ -235,7 +235,7 @@ func (r *retaker) applyInputs() {
 		return
 	}
 
-	at, lines := r.Time.Cursor(), r.inputs
+	at, lines := r.Timeline.Cursor(), r.inputs
 	r.inputs, r.hasInputs = nil, false
 
 	leavesScript := slices.ContainsFunc(lines, func(e script.Entry) bool { return isUsersDelay(e) || e.Kind == script.WhatIf })
@@ -244,7 +244,7 @@ func (r *retaker) applyInputs() {
 	}
 	if slices.ContainsFunc(lines, recfile.IsByUser) {
 		r.revealRecording()
-		r.History.EndLine()
+		r.History.TruncateLine()
 	}
 	r.setInputs(at, lines, leavesScript)
 }
@@ -252,8 +252,8 @@ func (r *retaker) applyInputs() {
 // finish applies the inputs that the recording ends with.
 func (r *retaker) finish() {
 	r.applyInputs()
-	if slices.ContainsFunc(r.Inputs.PendingAt(r.Time.Cursor()).Lines, isUsersDelay) { // the later steps were taken without it
-		r.History.EndLine()
+	if slices.ContainsFunc(r.Inputs.PendingAt(r.Timeline.Cursor()).Lines, isUsersDelay) { // the later steps were taken without it
+		r.History.TruncateLine()
 	}
 	r.refresh()
 }
@@ -261,7 +261,7 @@ func (r *retaker) finish() {
 // retakeJump repeats a recorded jump, and reports whether it could. If the open script is about to make
 // the same jump, the script advances. Otherwise the jump was the user's.
 func (r *retaker) retakeJump(e *script.Entry) bool {
-	from, to := r.Time.Cursor(), r.names.Find(e.Text)
+	from, to := r.Timeline.Cursor(), r.names.Find(e.Text)
 	if to == nil {
 		to = r.backTarget(*e)
 	}
@@ -282,8 +282,8 @@ func (r *retaker) retakeJump(e *script.Entry) bool {
 		r.Jump(to)
 	default:
 		r.Jump(to)
-		if r.IsScripted(to) && e.Text != "" && r.Time.Next() != nil && r.Inputs.InvolvesUser(r.Time.Next()) {
-			r.History.Rejoin() // the user has returned to the script
+		if r.IsScripted(to) && e.Text != "" && r.Timeline.Next() != nil && r.Inputs.InvolvesUser(r.Timeline.Next()) {
+			r.History.RejoinFileLine() // the user has returned to the script
 		}
 	}
 	return true
@@ -332,7 +332,7 @@ func (r *retaker) currentAnswerNumber(q *script.Entry, n int) int {
 // retakeStep repeats a recorded step. If the open script has the same step next, the script advances. If the step is
 // impossible, the cursor does not move.
 func (r *retaker) retakeStep(e *script.Entry) {
-	at := r.Time.Cursor()
+	at := r.Timeline.Cursor()
 	timing := e.Timing(at)
 	c, err := at.World.Resolve(e.Choice)
 	if err != nil {
@@ -370,7 +370,7 @@ func (j *Journal) Resume(v *Variant, old *Session) {
 		s.repeatExperiment(v, old)
 	}
 
-	s.Free = old.Free
+	s.InSandbox = old.InSandbox
 	if old.simulationStartsAtCursor() || (old.IsTimed() && !s.IsTimed() && !s.HasStepsToReplay()) {
 		s.HandToScheduler()
 	}

@@ -23,7 +23,7 @@ func (j *Journal) SavedPosition() rundoc.Position { return j.positionAt(j.sessio
 
 func (j *Journal) positionAt(p *timeline.Point) rundoc.Position {
 	s := j.session
-	if saved := s.History.Doc().Saved(); p == saved.At && s.History.Unrevealed() != nil && s.Inputs.PendingAt(p).Lines == nil {
+	if saved := s.History.Doc().SavedPosition(); p == saved.At && s.History.Unrevealed() != nil && s.Inputs.PendingAt(p).Lines == nil {
 		return saved
 	}
 	return rundoc.Position{At: p, Pending: s.Inputs.PendingAt(p).Lines}
@@ -33,12 +33,12 @@ func (j *Journal) positionAt(p *timeline.Point) rundoc.Position {
 // also returns the names that the points have there.
 func (j *Journal) SnapshotOfLine() (snapshot *script.Script, nameOf func(*timeline.Point) string, err error) {
 	s := j.session
-	d, at, end := s.History.Doc(), s.Time.Cursor(), s.History.SavedEnd()
+	d, at, end := s.History.Doc(), s.Timeline.Cursor(), s.History.SavedEnd()
 	if !at.LeadsTo(end) {
 		end = s.History.LineEnd()
 	}
 	if d.IsCut(end) {
-		d = d.Keep(end)
+		d = d.Restore(end)
 	}
 
 	// An ending that forks within the trim is part of its replay. Any other line is exported whole.

@@ -20,7 +20,7 @@ import (
 // runPaxos returns a recorded cluster that has run for a while.
 func runPaxos(t *testing.T, create func() (*os.File, error)) *Session {
 	t.Helper()
-	s, err := Play("paxos", "", 1, presets.Protocols())
+	s, err := OpenFreePlay("paxos", "", 1, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -54,8 +54,8 @@ func describeTree(s *Session) (all []string) {
 			visit(child, path+";"+child.Choice.Line()+strconv.FormatInt(child.Timing.Delay, 10))
 		}
 	}
-	at := s.Time.Cursor()
-	visit(s.Time.Start(), "")
+	at := s.Timeline.Cursor()
+	visit(s.Timeline.Start(), "")
 	s.Jump(at)
 	slices.Sort(all)
 	return all
@@ -71,14 +71,14 @@ func playThrough(t *testing.T, s *Session) *Session {
 
 func TestSavingInTheMiddleKeepsTheRest(t *testing.T) {
 	original := runPaxos(t, nil)
-	steps := original.Time.Cursor().Step
+	steps := original.Timeline.Cursor().Step
 	s := reopenSnapshot(t, original)
 	s.PlayTo("5")
 	s.Execute("> a note")
 	s.Forward()
 	saved := playThrough(t, reopenSnapshot(t, s))
-	if got := saved.Time.Cursor().Step; got != steps || s.Time.Cursor().Step != 6 {
-		t.Fatalf("the saved run has %d steps and the cursor is at %d, want %d and 6", got, s.Time.Cursor().Step, steps)
+	if got := saved.Timeline.Cursor().Step; got != steps || s.Timeline.Cursor().Step != 6 {
+		t.Fatalf("the saved run has %d steps and the cursor is at %d, want %d and 6", got, s.Timeline.Cursor().Step, steps)
 	}
 	saved.Seek(5)
 	if got := saved.Journal.Annotation(script.Narrate); got != "a note" {
@@ -93,7 +93,7 @@ func TestSnapshotKeepsStepsBranchesAndEdits(t *testing.T) {
 	rng := rand.New(rand.NewPCG(1, 2))
 	for round := range 12 {
 		for i := range 6 {
-			s.Seek(rng.IntN(len(s.Time.Line())))
+			s.Seek(rng.IntN(len(s.Timeline.Line())))
 			switch text := "text " + strconv.Itoa(10*round+i); rng.IntN(6) {
 			case 0:
 				s.Execute("crash A" + strconv.Itoa(1+rng.IntN(3)))
@@ -138,9 +138,9 @@ func TestReplayPausesAtEndOfTrim(t *testing.T) {
 	replay := reopenSnapshot(t, s)
 	replay.Replay = true
 	replay.PlayFrom("")
-	first := replay.Time.Cursor().Step
+	first := replay.Timeline.Cursor().Step
 	_, on := replay.Elapse(time.Minute)
-	if got := replay.Time.Cursor().ID(); first != 2 || on || got != "b8" {
+	if got := replay.Timeline.Cursor().ID(); first != 2 || on || got != "b8" {
 		t.Errorf("the replay runs from step %d to %s (still on: %t), want from 2 to b8", first, got, on)
 	}
 }
@@ -178,11 +178,11 @@ func TestLongRecordingContinuesInNewFiles(t *testing.T) {
 func TestNewsAfterFinishIsEmpty(t *testing.T) {
 	s := runPaxos(t, func() (*os.File, error) { return nil, errors.New("disk full") })
 	t.Setenv("TMPDIR", t.TempDir()) // for the rescued run
-	if s.Journal.News() == "" {
+	if s.Journal.TakeSaveNotice() == "" {
 		t.Fatal("got no news of the failed write")
 	}
 	s.Finish()
-	if got := s.Journal.News(); got != "" {
+	if got := s.Journal.TakeSaveNotice(); got != "" {
 		t.Errorf("news after Finish = %q, want none", got)
 	}
 }
@@ -193,11 +193,11 @@ func TestTrimStaysOnItsBranch(t *testing.T) {
 	s.Seek(2)
 	s.Execute("crash A1")
 	s.Elapse(20 * time.Second)
-	left := s.Time.Cursor().ID()
+	left := s.Timeline.Cursor().ID()
 	if begin, end := s.Journal.Trim(); begin != 0 || end != 0 {
 		t.Errorf("the new branch has the trim %d to %d, want none", begin, end)
 	}
-	if seen, _, err := s.Journal.SnapshotOfLine(); err != nil || seen.Head.End != 0 || playThrough(t, beginRecorded(t, seen, "")).Time.Cursor().ID() != left {
+	if seen, _, err := s.Journal.SnapshotOfLine(); err != nil || seen.Head.End != 0 || playThrough(t, beginRecorded(t, seen, "")).Timeline.Cursor().ID() != left {
 		t.Errorf("an export of the new branch is trimmed or ends elsewhere; error: %v", err)
 	}
 	recording, err := loadText(s.Journal.Text())
@@ -206,13 +206,13 @@ func TestTrimStaysOnItsBranch(t *testing.T) {
 	}
 	for _, reopened := range []*Session{reopenSnapshot(t, s), beginRecorded(t, recording, "")} {
 		reopened.PlayFrom("")
-		if got := reopened.History.Doc().Trim().Through.ID(); got != "a8" || reopened.Time.Cursor().ID() != "a4" {
-			t.Errorf("the trim runs from %s to %s, want from a4 to a8", reopened.Time.Cursor().ID(), got)
+		if got := reopened.History.Doc().Trim().Through.ID(); got != "a8" || reopened.Timeline.Cursor().ID() != "a4" {
+			t.Errorf("the trim runs from %s to %s, want from a4 to a8", reopened.Timeline.Cursor().ID(), got)
 		}
 	}
 	resumed := beginRecorded(t, recording, "")
 	resumed.PlayFrom(AtEnd)
-	if got := resumed.Time.Cursor().ID(); got != left {
+	if got := resumed.Timeline.Cursor().ID(); got != left {
 		t.Errorf("the recording resumes at %s, want %s", got, left)
 	}
 }

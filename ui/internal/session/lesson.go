@@ -12,16 +12,16 @@ import (
 type Lesson struct {
 	session *Session
 
-	Answers map[*script.Entry]int    // the answer to each question, from 1; absent: it is open
-	Tried   map[*script.Entry]int    // the last wrong answer to each open question
-	Passed  map[*script.Entry]bool   // open questions that no longer hide their step's outcome
-	Trials  map[*script.Entry]string // the result of each search that the lesson asked for
+	Answers      map[*script.Entry]int    // the answer to each question, from 1; absent: it is open
+	WrongAnswers map[*script.Entry]int    // the last wrong answer to each open question
+	Skipped      map[*script.Entry]bool   // open questions that no longer hide their step's outcome
+	Trials       map[*script.Entry]string // the result of each search that the lesson asked for
 
-	Quizzing bool // quiz mode: each step is predicted first
-	Patient  bool // defer questions until the step's outcome has been seen
-	Hushed   bool // an audience is predicting, so violations are not announced
-	Score    Score
-	Progress Progress
+	Quizzing        bool // quiz mode: each step is predicted first
+	DefersQuestions bool // defer questions until the step's outcome has been seen
+	MutesViolations bool // an audience is predicting, so violations are not announced
+	Score           Score
+	Progress        Progress
 
 	questions        []*script.Entry // those that the script has reached
 	deferral         deferral
@@ -45,13 +45,13 @@ func newLesson(s *Session, player *script.Player, epilogue []script.Event) *Less
 	l := &Lesson{
 		session:       s,
 		Answers:       map[*script.Entry]int{},
-		Tried:         map[*script.Entry]int{},
-		Passed:        map[*script.Entry]bool{},
+		WrongAnswers:  map[*script.Entry]int{},
+		Skipped:       map[*script.Entry]bool{},
 		Trials:        map[*script.Entry]string{},
 		revealedAfter: map[string]*script.Entry{},
 		exercise: exercise{
 			head:        &s.Script.Head,
-			time:        s.Time,
+			time:        s.Timeline,
 			expressions: s.expressions,
 			held:        epilogue,
 			paths:       map[*timeline.Point]*goalPath{},
@@ -72,7 +72,7 @@ func (l *Lesson) VisibleEntries() []*script.Entry {
 
 	// Delaying a message starts a what-if without taking a step. The cursor is then still on a step of the script,
 	// but the script's text there no longer describes the run.
-	at := s.Time.Cursor()
+	at := s.Timeline.Cursor()
 	hasJustLeftScript := s.isOwnWhatIf() && s.IsScripted(at)
 	if hasJustLeftScript {
 		return nil
@@ -97,7 +97,7 @@ func (l *Lesson) notesBeforeDeferredQuestion() []*script.Entry {
 
 // notesAtCursor returns the narration and questions of the visit at the cursor.
 func (l *Lesson) notesAtCursor() []*script.Entry {
-	return l.session.History.TextAt(l.session.Time.Cursor())
+	return l.session.History.TextAt(l.session.Timeline.Cursor())
 }
 
 // HasRevealedPane reports whether the script has revealed a pane of the screen. If the script does so just after asking a
@@ -161,7 +161,7 @@ func (l *Lesson) playEpilogue() {
 	s := l.session
 	x := &l.exercise
 	for i, ev := range x.held {
-		x.held[i].Point = s.Time.Cursor()
+		x.held[i].Point = s.Timeline.Cursor()
 		l.stage(s.furthest, ev.Entry)
 
 		switch e := ev.Entry; e.Kind {
@@ -185,13 +185,13 @@ func (l *Lesson) AskGuestQuestion(q *script.Entry) {
 		return // there is nothing to withdraw
 	}
 
-	l.guest = guestQuestion{entry: q, at: l.session.Time.Cursor()}
+	l.guest = guestQuestion{entry: q, at: l.session.Timeline.Cursor()}
 	l.session.markViewChanged()
 }
 
 // GuestQuestion returns the question of the second run that is asked at the cursor, or nil.
 func (l *Lesson) GuestQuestion() *script.Entry {
-	if l.guest.at != l.session.Time.Cursor() {
+	if l.guest.at != l.session.Timeline.Cursor() {
 		return nil
 	}
 	return l.guest.entry

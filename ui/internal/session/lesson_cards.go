@@ -19,12 +19,12 @@ type CardKind uint8
 
 // The kinds of cards.
 const (
-	Telling  CardKind = iota // text to read
-	Asking                   // a question to answer
-	Trying                   // a model checker run to start, perhaps with a rule toggled
-	YourTurn                 // the exercise: the student chooses the steps
-	Reached                  // the exercise is solved
-	Closing                  // the recap of the lesson
+	TextCard     CardKind = iota // text to read
+	QuestionCard                 // a question to answer
+	TrialCard                    // a model checker run to start, perhaps with a rule toggled
+	ExerciseCard                 // the exercise: the student chooses the steps
+	SolvedCard                   // the exercise is solved
+	RecapCard                    // the recap of the lesson
 )
 
 // The values of Card.Diagram. A script selects one with a line such as "show history".
@@ -51,7 +51,7 @@ type Card struct {
 	History string
 	// Hidden is what the network leaves out: the arguments of the last hide line.
 	Hidden string
-	// Crash, if set, is the host that the student crashes to go on. Reader.Onward takes that step.
+	// Crash, if set, is the host that the student crashes to go on. Reader.Advance takes that step.
 	Crash engine.HostID
 	// Verdict is set on the violating step of a counterexample. It names the invariant and how it is
 	// violated. Explanation is then the lesson's account of it, which follows the verdict.
@@ -86,7 +86,7 @@ func (l *Lesson) Cards() []Card {
 		d.addEpilogue(x, x.held)
 	}
 	if len(d.cards) == 0 {
-		d.addCard(Card{Text: narrate.Clean(s.Script.Head.Summary), Point: s.Time.Start()})
+		d.addCard(Card{Text: narrate.Clean(s.Script.Head.Summary), Point: s.Timeline.Start()})
 	}
 	if next := s.NextUnrevealedMove(); next != nil {
 		d.awaitCrash(next)
@@ -96,14 +96,14 @@ func (l *Lesson) Cards() []Card {
 	return d.cards
 }
 
-// describeForCard returns Did(p). The result is cached, because each key in a lesson asks for all cards several times.
+// describeForCard returns SummarizeStep(p). The result is cached, because each key in a lesson asks for all cards several times.
 func (l *Lesson) describeForCard(p *timeline.Point) string {
 	key := labelledPoint{p, p.State().System()}
 	if _, isKnown := l.cardTexts[key]; !isKnown {
 		if l.cardTexts == nil {
 			l.cardTexts = map[labelledPoint]string{}
 		}
-		l.cardTexts[key] = Did(p)
+		l.cardTexts[key] = SummarizeStep(p)
 	}
 	return l.cardTexts[key]
 }
@@ -117,7 +117,7 @@ type labelledPoint struct {
 // cardBuilder turns the events of a script into cards.
 type cardBuilder struct {
 	moments    *moments.Index
-	describe   func(*timeline.Point) string // like Did
+	describe   func(*timeline.Point) string // like SummarizeStep
 	cards      []Card
 	title      string
 	diagram    string
@@ -138,13 +138,13 @@ func (b *cardBuilder) addEpilogue(x *exercise, events []script.Event) {
 	if len(events) > 0 && isStatePicture(events[0].Entry) {
 		b.addEvent(events[0])
 	}
-	b.addCard(Card{Kind: Reached, Text: Did(x.reached), Point: x.reached})
+	b.addCard(Card{Kind: SolvedCard, Text: SummarizeStep(x.reached), Point: x.reached})
 	first := len(b.cards)
 	b.addEvents(events)
 	isRewound := false
 	for i := first; i < len(b.cards); i++ {
 		c := &b.cards[i]
-		if c.Kind == Trying {
+		if c.Kind == TrialCard {
 			isRewound, c.Text = true, noteTrialFromStart
 		}
 		if isRewound {
@@ -182,10 +182,10 @@ func (b *cardBuilder) addEvent(event script.Event) {
 		}
 	case script.Ask: // no card for the step, which could give the answer away
 		b.unnarrated = nil
-		b.addCard(Card{Kind: Asking, Entry: e, Point: event.Point, subject: cmp.Or(b.staging.highlight, e.Text)})
+		b.addCard(Card{Kind: QuestionCard, Entry: e, Point: event.Point, subject: cmp.Or(b.staging.highlight, e.Text)})
 	case script.Try:
 		b.unnarrated = nil
-		b.addCard(Card{Kind: Trying, Entry: e, Point: event.Point})
+		b.addCard(Card{Kind: TrialCard, Entry: e, Point: event.Point})
 	}
 }
 
@@ -198,7 +198,7 @@ func (b *cardBuilder) addCard(c Card) {
 
 // awaitCrash makes the last card ask for the next step, if that is the student's to take.
 func (b *cardBuilder) awaitCrash(next *script.Entry) {
-	if last := len(b.cards) - 1; next.ByUser && last >= 0 && b.cards[last].Kind == Telling {
+	if last := len(b.cards) - 1; next.ByUser && last >= 0 && b.cards[last].Kind == TextCard {
 		b.cards[last].Crash = engine.HostID(next.Choice.From)
 		b.cards[last].Routine = false
 	}
@@ -218,12 +218,12 @@ func (b *cardBuilder) isNews(at *timeline.Point) bool {
 	return m != nil && m.First == at.Step && m.IsStop() && !m.HasPrecedent()
 }
 
-// maxDidLen is the length in bytes, about two lines, to which Did shortens its text.
+// maxDidLen is the length in bytes, about two lines, to which SummarizeStep shortens its text.
 const maxDidLen = 150
 
-// Did briefly describes the step that led to at, without the reason: as many whole sentences as fit
+// SummarizeStep briefly describes the step that led to at, without the reason: as many whole sentences as fit
 // in two lines, and at least one.
-func Did(at *timeline.Point) string {
+func SummarizeStep(at *timeline.Point) string {
 	step := at.Explain()
 	if step == nil {
 		return ""
@@ -231,27 +231,27 @@ func Did(at *timeline.Point) string {
 	return prose.FirstSentences(narrate.Preview(step), maxDidLen)
 }
 
-// didWithRefusal is Did, followed by the first sentence of the reason if the step is a refusal.
+// didWithRefusal is SummarizeStep, followed by the first sentence of the reason if the step is a refusal.
 func didWithRefusal(at *timeline.Point) string {
 	step := at.Explain()
 	if step == nil || narrate.Refusal(step) == "" {
-		return Did(at)
+		return SummarizeStep(at)
 	}
 	reason, _ := prose.CutSentence(narrate.Step(step).Why)
 	if reason == "" {
-		reason = narrate.Capital(narrate.Refusal(step))
+		reason = narrate.Capitalize(narrate.Refusal(step))
 	}
-	return Did(at) + " " + strings.TrimSuffix(reason, ".") + "."
+	return SummarizeStep(at) + " " + strings.TrimSuffix(reason, ".") + "."
 }
 
 // Story is a script played without detours, split into cards.
 type Story struct {
-	Cards []Told
+	Cards []StoryCard
 	Line  []*timeline.Point // every point that the script visits, and the solution of its exercise
 }
 
-// Told is a card of a Story, with the choices that the script takes after it.
-type Told struct {
+// StoryCard is a card of a Story, with the choices that the script takes after it.
+type StoryCard struct {
 	Card
 	Then []engine.Choice
 }
@@ -273,7 +273,7 @@ func StoryOf(s *script.Script) (*Story, error) {
 		ss.Jump(x.Start())
 		for _, c := range ss.Script.Head.Lesson.Solution {
 			ss.Take(c)
-			out.Line = append(out.Line, ss.Time.Cursor())
+			out.Line = append(out.Line, ss.Timeline.Cursor())
 		}
 	}
 	return out, nil
@@ -281,7 +281,7 @@ func StoryOf(s *script.Script) (*Story, error) {
 
 // addNewCards adds the point and the cards that s has reached since the last call.
 func (st *Story) addNewCards(s *Session) {
-	if at := s.Furthest(); !slices.Contains(st.Line, at) {
+	if at := s.LastRevealedPoint(); !slices.Contains(st.Line, at) {
 		st.Line = append(st.Line, at)
 	}
 	cards := s.Lesson.Cards()
@@ -297,6 +297,6 @@ func (st *Story) addNewCards(s *Session) {
 		}
 	}
 	for _, c := range cards[len(st.Cards):] {
-		st.Cards = append(st.Cards, Told{c, then})
+		st.Cards = append(st.Cards, StoryCard{c, then})
 	}
 }

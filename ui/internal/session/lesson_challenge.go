@@ -50,7 +50,7 @@ func (l *Lesson) SetChallenge(c *playbook.Challenge) error {
 		return nil
 	}
 
-	started, err := newChallenge(c, s.Time, s.expressions)
+	started, err := newChallenge(c, s.Timeline, s.expressions)
 	if err != nil {
 		return err
 	}
@@ -97,7 +97,7 @@ func newChallenge(c *playbook.Challenge, time *timeline.Timeline, exprs *express
 // does not. What a challenge claims is true only of the default settings, unless it names others.
 func (l *Lesson) SuggestChallenge(c *playbook.Challenge) (task string, ok bool) {
 	s := l.session
-	at := s.Time.Cursor()
+	at := s.Timeline.Cursor()
 	if s.Sim.IsOpening() { // the clients are about to show something themselves
 		return "", false
 	}
@@ -118,7 +118,7 @@ func isHealthy(w *engine.World) bool {
 	return len(w.Cuts()) == 0 && !slices.ContainsFunc(w.System().Hosts(), isDown)
 }
 
-// hasPlayDefaults reports whether a system is configured as Play configures it without overrides.
+// hasPlayDefaults reports whether a system is configured as OpenFreePlay configures it without overrides.
 func hasPlayDefaults(sys *engine.System) bool {
 	p, config := sys.Protocol(), sys.Config()
 	config.Settings = playbook.WithoutOpening(p.Name, config.Settings)
@@ -155,7 +155,7 @@ func (l *Lesson) updateDelays() {
 	case l.challenge.isActive() && !l.challenge.isDecided():
 		s.Sim.Delays = &l.challenge.delays
 	case s.Sim.Slow != nil:
-		s.Sim.Delays = s.slowdown.compile(s.Sim.Slow, s.Time.Start().World.System())
+		s.Sim.Delays = s.slowdown.compile(s.Sim.Slow, s.Timeline.Start().World.System())
 	default:
 		s.Sim.Delays = nil
 	}
@@ -215,11 +215,11 @@ func (l *Lesson) Challenge() playbook.Status {
 	switch {
 	case c.hasPassed(c.met.at):
 		status.Verdict, status.Text = playbook.Met, c.met.text
-		status.IsJustMet = c.met.at == s.Time.Cursor()
+		status.IsJustMet = c.met.at == s.Timeline.Cursor()
 	case c.hasPassed(c.lost.at):
 		status.Verdict, status.Text = playbook.Unreachable, c.lost.text
 	case c.showsMoves && hint >= 0:
-		status.Text = s.expressions.interpolate(c.Hints[hint].Text(), s.Time.Cursor())
+		status.Text = s.expressions.interpolate(c.Hints[hint].Text(), s.Timeline.Cursor())
 		status.Move, status.HasMove = c.hintedMove(hint)
 	}
 	status.Text = l.nameNodes(status.Text)
@@ -248,5 +248,5 @@ func (c *challenge) revealMove(hintIndex int) string {
 
 // nameNodes replaces the IDs of nodes in text by their display names.
 func (l *Lesson) nameNodes(text string) string {
-	return l.session.Time.Cursor().World.System().Protocol().Named(text)
+	return l.session.Timeline.Cursor().World.System().Protocol().Named(text)
 }

@@ -130,7 +130,7 @@ func TestContrastComesOutAsItsTextSaysAtAnyPace(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			end := second.Counterpart(c.Time.Cursor())
+			end := second.Counterpart(c.Timeline.Cursor())
 			when, err := script.Compile(challenge.Contrast.When, end.State().System())
 			if err != nil {
 				t.Fatal(err)
@@ -187,7 +187,7 @@ func TestChallengeConditionsCompile(t *testing.T) {
 		for _, condition := range conditions {
 			x, err := c.expressions.compile(condition)
 			if err == nil {
-				_, err = x.HoldsAt(c.Time.Cursor())
+				_, err = x.HoldsAt(c.Timeline.Cursor())
 			}
 			if err != nil {
 				t.Errorf("%s: %v", condition, err)

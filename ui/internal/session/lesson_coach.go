@@ -24,8 +24,8 @@ type goalPath struct {
 	deadParts   []bool          // if unreachable: for each part of the goal, whether it is unreachable too
 }
 
-// Coached is the result of the search that NewGoalSearch returns. Pass it to StoreGoalSearch.
-type Coached struct {
+// GoalSearchResult is the result of the search that NewGoalSearch returns. Pass it to StoreGoalSearch.
+type GoalSearchResult struct {
 	paths map[*timeline.Point]*goalPath
 }
 
@@ -39,9 +39,9 @@ const (
 // NewGoalSearch returns a search, to be run in the background, that checks whether the exercise's goal is
 // still reachable from the cursor and, if not, since which step. It cancels the previous such
 // search. It returns nil if there is nothing to find out.
-func (l *Lesson) NewGoalSearch() (search func() Coached) {
+func (l *Lesson) NewGoalSearch() (search func() GoalSearchResult) {
 	s := l.session
-	x, at := &l.exercise, s.Time.Cursor()
+	x, at := &l.exercise, s.Timeline.Cursor()
 	if !x.inside || x.inDemo || x.here.Reached != nil || x.here.Beyond != nil || x.paths[at] != nil || x.coached == at {
 		return nil
 	}
@@ -58,7 +58,7 @@ func (l *Lesson) NewGoalSearch() (search func() Coached) {
 	ctx, stop := context.WithCancel(context.Background())
 	x.cancel, x.coached = stop, at
 	start, goal, known, look := x.set.Start(), x.set.Goal(), maps.Clone(x.paths), x.goalSearcher(ctx, s.Inquiry.Yield)
-	return func() Coached {
+	return func() GoalSearchResult {
 		found := map[*timeline.Point]*goalPath{}
 		for p := at; p != start.Parent && known[p] == nil; p = p.Parent {
 			w := look(p, goal)
@@ -79,9 +79,9 @@ func (l *Lesson) NewGoalSearch() (search func() Coached) {
 			}
 		}
 		if ctx.Err() != nil {
-			return Coached{} // a partial result would never be completed
+			return GoalSearchResult{} // a partial result would never be completed
 		}
-		return Coached{found}
+		return GoalSearchResult{found}
 	}
 }
 
@@ -150,7 +150,7 @@ func isRuledOut(ctx context.Context, w *engine.World, o explore.Options) bool {
 }
 
 // StoreGoalSearch stores the result of a search from NewGoalSearch.
-func (l *Lesson) StoreGoalSearch(c Coached) { maps.Copy(l.exercise.paths, c.paths) }
+func (l *Lesson) StoreGoalSearch(c GoalSearchResult) { maps.Copy(l.exercise.paths, c.paths) }
 
 // Epilogue returns the script's first narration after the solved exercise, or "".
 func (l *Lesson) Epilogue() string { return l.exercise.epilogue }
@@ -161,20 +161,20 @@ func (l *Lesson) IsOver() bool {
 	return l.exercise.announced && l.exercise.here.Solved() && len(l.session.Script.Head.Lesson.Needs) > 0
 }
 
-// Part is a part of an exercise's goal. Mark is ✓ if it holds, · if it does not yet, and ✗ if it
+// GoalPart is a part of an exercise's goal. Mark is ✓ if it holds, · if it does not yet, and ✗ if it
 // has become unreachable.
-type Part struct{ Mark, Text string }
+type GoalPart struct{ Mark, Text string }
 
 // GoalParts returns the status of each part of the goal at the cursor, or nil outside an unsolved
 // exercise.
-func (l *Lesson) GoalParts() (parts []Part) {
+func (l *Lesson) GoalParts() (parts []GoalPart) {
 	s := l.session
-	at := s.Time.Cursor()
+	at := s.Timeline.Cursor()
 	if !l.exercise.inside || l.exercise.here.Solved() {
 		return nil
 	}
 	for i, need := range s.Script.Head.Lesson.Needs {
-		p := Part{"·", s.expressions.interpolate(need.Say, at)}
+		p := GoalPart{"·", s.expressions.interpolate(need.Say, at)}
 		switch w := l.exercise.paths[at]; {
 		case s.expressions.holdsAt(need.When, at):
 			p.Mark = "✓"
@@ -192,9 +192,9 @@ func (l *Lesson) ExplainLostGoal() string {
 	return l.exercise.describeDeadEnd(0, l.exercise.unreachableSince())
 }
 
-// OutOfReach is Lesson.ExplainLostGoal for cards, which count steps from the start of the exercise, and take
+// ExplainLostGoal is Lesson.ExplainLostGoal for cards, which count steps from the start of the exercise, and take
 // routine steps back together with the student's.
-func (r *Reader) OutOfReach() string {
+func (r *Reader) ExplainLostGoal() string {
 	since := r.Run.Lesson.exercise.unreachableSince()
 	if since == nil {
 		return ""
@@ -253,14 +253,14 @@ func (l *Lesson) currentGuides() []script.Guide {
 
 // currentGuide returns the index of the first guide that holds at the cursor, or -1.
 func (l *Lesson) currentGuide() int {
-	return slices.IndexFunc(l.currentGuides(), func(g script.Guide) bool { return l.session.expressions.holdsAt(g.When, l.session.Time.Cursor()) })
+	return slices.IndexFunc(l.currentGuides(), func(g script.Guide) bool { return l.session.expressions.holdsAt(g.When, l.session.Timeline.Cursor()) })
 }
 
 // stateHints is TakeHint for goals whose hints depend on the state. A challenge declares the last hint,
 // the move; in a lesson it comes from a search.
 func (l *Lesson) stateHints() (given []string, more bool) {
 	s := l.session
-	x, at, current := &l.exercise, s.Time.Cursor(), l.currentGuide()
+	x, at, current := &l.exercise, s.Timeline.Cursor(), l.currentGuide()
 	if lost := l.ExplainLostGoal(); lost != "" {
 		return []string{lost}, false
 	}
@@ -289,7 +289,7 @@ func (l *Lesson) stateHints() (given []string, more bool) {
 
 // HintedMove returns the step that the last hint has given away at the cursor, or the zero value.
 func (l *Lesson) HintedMove() engine.Choice {
-	if x := &l.exercise; x.moveAt == l.session.Time.Cursor() && x.hints == len(hintNames) {
+	if x := &l.exercise; x.moveAt == l.session.Timeline.Cursor() && x.hints == len(hintNames) {
 		return x.move
 	}
 	return engine.Choice{}
@@ -307,9 +307,9 @@ func (x *exercise) describeBestMove(rest func()) string {
 	}
 	first := w.steps[0]
 	x.move, x.moveAt = first, at
-	msg := explain.Move(at.World, first) + "."
+	msg := explain.FormatInstruction(at.World, first) + "."
 	if step, err := at.World.Explain(first); err == nil {
 		msg += " " + narrate.Step(step).Did
 	}
-	return msg + " " + fmt.Sprintf(noteStepsLeft, narrate.Steps(len(w.steps)))
+	return msg + " " + fmt.Sprintf(noteStepsLeft, narrate.FormatSteps(len(w.steps)))
 }

@@ -42,7 +42,7 @@ func TestCoachIsCorrectAfterDetour(t *testing.T) {
 					s.Take(rows[rng.IntN(len(rows))])
 				}
 			}
-			at := s.Time.Cursor()
+			at := s.Timeline.Cursor()
 			w := s.runCoach(t)
 			if w == nil || s.Lesson.exercise.here.Reached != nil {
 				continue // solved, or the search hit its limit
@@ -64,7 +64,7 @@ func TestCoachIsCorrectAfterDetour(t *testing.T) {
 			for _, c := range w.steps {
 				s.Take(c)
 			}
-			if !w.unreachable && s.Lesson.exercise.here.Reached != s.Time.Cursor() {
+			if !w.unreachable && s.Lesson.exercise.here.Reached != s.Timeline.Cursor() {
 				t.Errorf("%s, %s: %v does not lead to the goal", l.ID, at.ID(), w.steps)
 			}
 		}
@@ -74,7 +74,7 @@ func TestCoachIsCorrectAfterDetour(t *testing.T) {
 // enabledChoices returns the choices that can be taken at the cursor without further input.
 func enabledChoices(s *Session) (out []engine.Choice) {
 	for _, r := range s.ListNextSteps() {
-		if r.Blocked == "" && !r.Prompt {
+		if r.Blocked == "" && !r.NeedsArguments {
 			out = append(out, r.Choice)
 		}
 	}
@@ -87,7 +87,7 @@ func (s *Session) runCoach(t *testing.T) *goalPath {
 	if search := s.Lesson.NewGoalSearch(); search != nil {
 		s.Lesson.StoreGoalSearch(search())
 	}
-	return s.Lesson.exercise.paths[s.Time.Cursor()]
+	return s.Lesson.exercise.paths[s.Timeline.Cursor()]
 }
 
 const lockedOut = `synod: 1

@@ -35,12 +35,12 @@ func TestRandomPlayMeetsNoDeadEnd(t *testing.T) {
 					r.Take(all[rng.IntN(len(all))])
 				}
 			}
-			if r.Card().Kind != YourTurn {
+			if r.Card().Kind != ExerciseCard {
 				return
 			}
 			path := r.Run.runCoach(t)
 			if path == nil {
-				t.Fatalf("got no verdict after %v", choicesTo(r.Run.Time.Cursor()))
+				t.Fatalf("got no verdict after %v", choicesTo(r.Run.Timeline.Cursor()))
 			}
 			if path.unreachable {
 				if got := r.Run.Lesson.ExplainLostGoal(); !strings.Contains(got, ", because ") || !strings.Contains(got, "{back} returns") {
@@ -51,7 +51,7 @@ func TestRandomPlayMeetsNoDeadEnd(t *testing.T) {
 				}
 			}
 			if len(r.Choices(false))+len(r.Choices(true)) == 0 {
-				t.Errorf("got no choice at %s, want at least one", r.Run.Time.Cursor().ID())
+				t.Errorf("got no choice at %s, want at least one", r.Run.Timeline.Cursor().ID())
 			}
 		})
 	}

@@ -72,19 +72,19 @@ func (x *exercise) describeGoal() string {
 	case x.err != nil:
 		return narrate.Clean(x.err.Error())
 	case x.here.Solved():
-		return fmt.Sprintf(noteReached, narrate.Steps(x.here.Reached.Step-x.set.Start().Step), OfPar(l.Par))
+		return fmt.Sprintf(noteReached, narrate.FormatSteps(x.here.Reached.Step-x.set.Start().Step), FormatPar(l.Par))
 	case x.here.Beyond != nil:
 		return fmt.Sprintf(noteBeyond, narrate.Choice(x.here.Beyond.World.Protocol(), x.here.Beyond.Choice), x.here.Beyond.Parent.Step)
 	case x.inDemo:
 		return noteShown
 	case x.here.Steps == 0:
-		return fmt.Sprintf(noteYourTurn, task, OfPar(l.Par))
+		return fmt.Sprintf(noteYourTurn, task, FormatPar(l.Par))
 	}
-	return fmt.Sprintf(noteNotYet, narrate.Steps(x.here.Steps), OfPar(l.Par), task)
+	return fmt.Sprintf(noteNotYet, narrate.FormatSteps(x.here.Steps), FormatPar(l.Par), task)
 }
 
-// OfPar returns the suffix "; par is N", or "" if par is 0.
-func OfPar(par int) string {
+// FormatPar returns the suffix "; par is N", or "" if par is 0.
+func FormatPar(par int) string {
 	if par == 0 {
 		return ""
 	}
@@ -98,7 +98,7 @@ func (l *Lesson) IsJustSolved() bool { return l.finishExerciseIfSolved() }
 // finishExerciseIfSolved plays the text after the exercise and saves the student's progress, if the step at the
 // cursor has just solved the exercise. It does so only once, and reports whether it did.
 func (l *Lesson) finishExerciseIfSolved() bool {
-	exercise, at := &l.exercise, l.session.Time.Cursor()
+	exercise, at := &l.exercise, l.session.Timeline.Cursor()
 	status := &exercise.here
 	isSolvedAtCursor := exercise.inside && status.Solved() && status.Reached == at
 	if !isSolvedAtCursor || exercise.announced {
@@ -164,22 +164,22 @@ func (x *exercise) hintLine(n int) string {
 // IsInExercise reports whether the cursor is in an exercise.
 func (l *Lesson) IsInExercise() bool { return l.exercise.inside }
 
-// DescribePace describes the number of steps taken in the exercise, and its par.
-func (l *Lesson) DescribePace() string {
+// DescribeStepsTaken describes the number of steps taken in the exercise, and its par.
+func (l *Lesson) DescribeStepsTaken() string {
 	steps := "no step yet"
 	if n := l.StepsTaken(); n > 0 {
-		steps = narrate.Steps(n) + " so far"
+		steps = narrate.FormatSteps(n) + " so far"
 	}
 	if n := l.countRoutineSteps(); n > 0 {
 		steps += fmt.Sprintf(", %d of them routine", n)
 	}
-	return steps + OfPar(l.session.Script.Head.Lesson.Par)
+	return steps + FormatPar(l.session.Script.Head.Lesson.Par)
 }
 
 // DescribeResult describes the solution of the exercise: its steps against par, and the hints taken.
 func (l *Lesson) DescribeResult() string {
 	par, steps := l.session.Script.Head.Lesson.Par, l.StepsTaken()
-	msg := fmt.Sprintf(noteSolved, narrate.Steps(steps))
+	msg := fmt.Sprintf(noteSolved, narrate.FormatSteps(steps))
 	switch {
 	case par > 0 && steps <= par:
 		msg += " " + noteFewest

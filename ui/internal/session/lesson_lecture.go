@@ -6,12 +6,12 @@ import (
 	"synod/engine/script"
 )
 
-// Attend moves a student's session to the presenter's position in a live lecture. The session's script is the feed of that
-// lecture. visit is the number of its moves up to the presenter's cursor, and end names the last point of their line. Attend
+// MoveToPresenter moves a student's session to the presenter's position in a live lecture. The session's script is the feed of that
+// lecture. visit is the number of its moves up to the presenter's cursor, and end names the last point of their line. MoveToPresenter
 // fails if the feed cannot be played that far.
-func (l *Lesson) Attend(visit int, end string) error {
+func (l *Lesson) MoveToPresenter(visit int, end string) error {
 	s := l.session
-	s.Free = false // leave the sandbox
+	s.InSandbox = false // leave the sandbox
 	visits := s.History.Opened().Visits()
 	s.History.Reveal(len(visits) - 1)
 	if problem := s.Journal.takeProblem(); visit >= len(visits) || visits[visit].Move.Err != nil {
@@ -19,19 +19,19 @@ func (l *Lesson) Attend(visit int, end string) error {
 		return errors.New(problem)
 	}
 
-	s.returnToScriptAt(s.Time.Cursor())
+	s.returnToScriptAt(s.Timeline.Cursor())
 	s.goToVisit(visit)
-	if last := s.Time.Find(end); last != nil && s.Time.Cursor().LeadsTo(last) {
-		s.History.HeadFor(last)
+	if last := s.Timeline.Find(end); last != nil && s.Timeline.Cursor().LeadsTo(last) {
+		s.History.SelectLineThrough(last)
 	}
 	s.refresh()
 	return nil
 }
 
-// IsAttending reports whether the cursor is at the point that the script has after so many moves.
-func (l *Lesson) IsAttending(visit int) bool {
+// IsAtPresenter reports whether the cursor is at the point that the script has after so many moves.
+func (l *Lesson) IsAtPresenter(visit int) bool {
 	visits := l.session.History.Opened().Visits()
-	return visit < len(visits) && visits[visit].At == l.session.Time.Cursor()
+	return visit < len(visits) && visits[visit].At == l.session.Timeline.Cursor()
 }
 
 // Questions returns the questions that the script has reached, in order.
@@ -42,6 +42,6 @@ func (l *Lesson) Questions() []*script.Entry { return l.questions }
 func (l *Lesson) SettleQuestion(q *script.Entry, answer int) {
 	if l.Answers[q] == 0 && answer > 0 && answer <= len(q.Answers) {
 		l.Answers[q] = answer
-		delete(l.Tried, q)
+		delete(l.WrongAnswers, q)
 	}
 }

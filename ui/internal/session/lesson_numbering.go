@@ -10,10 +10,10 @@ import (
 // numberKeys is how many choices have a key at a time. Further ones are on later pages.
 const numberKeys = 9
 
-// Numbered returns the choices at the cursor, indexed by their numbers in the menu. An unused number has the zero
+// NumberChoices returns the choices at the cursor, indexed by their numbers in the menu. An unused number has the zero
 // Choice. A choice keeps its number for as long as it is offered. New choices get the lowest unused numbers, in the
 // given order.
-func (r *Reader) Numbered(withFaults bool, order func(*engine.World, []engine.Choice) []engine.Choice) (menu []engine.Choice) {
+func (r *Reader) NumberChoices(withFaults bool, order func(*engine.World, []engine.Choice) []engine.Choice) (menu []engine.Choice) {
 	if len(r.Choices(withFaults)) == 0 {
 		return nil
 	}
@@ -42,7 +42,7 @@ func nextMenu(previous, offered []engine.Choice, w *engine.World) []engine.Choic
 // by the cursor.
 func (l *Lesson) decisionPoints() []*timeline.Point {
 	start := l.exercise.set.Start()
-	p := l.session.Time.Cursor()
+	p := l.session.Timeline.Cursor()
 
 	points := []*timeline.Point{p}
 	for p.Step > start.Step {

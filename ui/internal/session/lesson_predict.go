@@ -21,7 +21,7 @@ const maxWrongAnswers = 3
 // will learn from it. Wrong answers come from the protocol with one rule toggled and from similar
 // steps of the run. It returns nil if there is nothing to ask.
 func (l *Lesson) makePrediction(c engine.Choice) *script.Entry {
-	at := l.session.Time.Cursor()
+	at := l.session.Timeline.Cursor()
 	step, err := at.World.Explain(c)
 	if err != nil || (c.Verb != engine.DeliverMsg && c.Verb != engine.FireTimer) {
 		return nil
@@ -45,7 +45,7 @@ func (l *Lesson) makePrediction(c engine.Choice) *script.Entry {
 			q.addIfDifferent(step, o)
 		}
 	}
-	name := narrate.OnScreen(at.World.System(), string(node))
+	name := narrate.WithDisplayNames(at.World.System(), string(node))
 	if !hasNoEffect(step) {
 		q.addWrong(fmt.Sprintf(noteIgnores, name))
 	}
@@ -123,7 +123,7 @@ func (l *Lesson) makeMilestoneQuestion(step *engine.Step, near, others []*engine
 	} else {
 		q.addWrong(noteNothingNew)
 	}
-	return q.toEntry(fmt.Sprintf(noteWhatKnown, describeComing(step)), l.session.Time.Cursor().Step)
+	return q.toEntry(fmt.Sprintf(noteWhatKnown, describeComing(step)), l.session.Timeline.Cursor().Step)
 }
 
 // globalMilestone returns the first milestone of a step that has a symbol and belongs to no single
@@ -140,7 +140,7 @@ func globalMilestone(step *engine.Step) *narrate.Milestone {
 // stepsWithRuleToggled returns the step that c takes under each toggled rule, after replaying the
 // run. It skips rules under which the acting node's state differs.
 func (l *Lesson) stepsWithRuleToggled(c engine.Choice) []*engine.Step {
-	at, node := l.session.Time.Cursor(), c.Actor()
+	at, node := l.session.Timeline.Cursor(), c.Actor()
 	if at.Step > maxReplaySteps {
 		return nil
 	}
@@ -190,7 +190,7 @@ func (r *toggledRuns) statesAt(p *timeline.Point) []*engine.World {
 // upcomingSteps returns the steps that the next dozen scheduled choices would take after c.
 func (l *Lesson) upcomingSteps(c engine.Choice) []*engine.Step {
 	choices, here := l.session.Inquiry.plannedChoices()
-	from := l.session.Time.Cursor().World
+	from := l.session.Timeline.Cursor().World
 	w, _, err := from.Take(c)
 	var out []*engine.Step
 	for i := here; err == nil && i < min(len(choices), here+12); i++ {
@@ -213,7 +213,7 @@ func (l *Lesson) upcomingSteps(c engine.Choice) []*engine.Step {
 // recentSteps returns the last few steps of the same kind as c, newest first.
 func (l *Lesson) recentSteps(c engine.Choice) []*engine.Step {
 	var out []*engine.Step
-	for p := l.session.Time.Cursor(); p.Parent != nil && len(out) < maxWrongAnswers; p = p.Parent {
+	for p := l.session.Timeline.Cursor(); p.Parent != nil && len(out) < maxWrongAnswers; p = p.Parent {
 		if isSameKindOfStep(c, p.Choice) {
 			out = append(out, p.Explain())
 		}
@@ -300,7 +300,7 @@ func (l *Lesson) AskAboutNextStep() bool {
 // AskAbout opens a question on what choice c will do. It returns false outside quiz mode, if there is
 // nothing to ask, or if c was just asked about.
 func (l *Lesson) AskAbout(c engine.Choice) bool {
-	at := l.session.Time.Cursor()
+	at := l.session.Timeline.Cursor()
 	if p := &l.predicted; !l.Quizzing || (p.at == at && p.choice == c) {
 		return false
 	}
@@ -328,7 +328,7 @@ func (l *Lesson) scorePrediction(n int) string {
 	} else {
 		msg = s.Take(p.choice).Text
 	}
-	if msg != "" && s.Time.Cursor() == p.at {
+	if msg != "" && s.Timeline.Cursor() == p.at {
 		return msg
 	}
 	if given.Right {

@@ -39,7 +39,7 @@ func TestPredictionMatchesStep(t *testing.T) {
 		s.Lesson.SetQuizzing(true)
 		for range 25 {
 			s.Autoplay()
-			if s.Lesson.predicted.entry == nil || s.Lesson.predicted.at != s.Time.Cursor() {
+			if s.Lesson.predicted.entry == nil || s.Lesson.predicted.at != s.Timeline.Cursor() {
 				continue
 			}
 			q := s.Lesson.predicted
@@ -54,11 +54,11 @@ func TestPredictionMatchesStep(t *testing.T) {
 				}
 			}
 			s.Forward()
-			if s.Time.Cursor() == q.at {
+			if s.Timeline.Cursor() == q.at {
 				t.Fatalf("%s: Forward did not skip the prediction", preset.Name)
 			}
 			right := q.entry.Answers[slices.IndexFunc(q.entry.Answers, func(a script.Answer) bool { return a.Right })].Text
-			step := s.Time.Cursor().Explain()
+			step := s.Timeline.Cursor().Explain()
 			if m := globalMilestone(step); right != narrate.Step(step).Did && (m == nil || right != m.String()) && (right != noteNothingNew || len(step.Facts) > 0) {
 				t.Errorf("%s: the correct answer is %q, but the step is %q", preset.Name, right, narrate.Step(step).Did)
 			}
@@ -81,7 +81,7 @@ func TestNoTrueAnswerIsMarkedWrong(t *testing.T) {
 	for i, f := range files {
 		s := beginSession(t, f.Script)
 		playAndWander(t, s, enginetest.Dice(uint64(i)))
-		line := slices.Clone(s.Time.Line())
+		line := slices.Clone(s.Timeline.Line())
 		var known []string
 		for k, p := range line[1:] {
 			step := p.Explain()
@@ -103,7 +103,7 @@ func TestNoTrueAnswerIsMarkedWrong(t *testing.T) {
 func TestToggledRunsAreTheSameAfterAnyJump(t *testing.T) {
 	s := beginSession(t, allPresets()[1].Script)
 	playAndWander(t, s, enginetest.Dice(1))
-	line := slices.Clone(s.Time.Line())
+	line := slices.Clone(s.Timeline.Line())
 	var followed toggledRuns
 	for _, step := range []int{3, 9, 9, 4, len(line) - 1, 0, 7} {
 		var fresh toggledRuns
@@ -119,14 +119,14 @@ func TestToggledRunsAreTheSameAfterAnyJump(t *testing.T) {
 func playAndWander(t *testing.T, s *Session, rng func(int) int) {
 	t.Helper()
 	take := func(c engine.Choice) {
-		p, err := s.Time.Take(c)
+		p, err := s.Timeline.Take(c)
 		if err != nil {
 			t.Fatal(err)
 		}
 		s.History.Take(p, script.You, nil)
 	}
 
-	p := script.NewPlayer(s.Script, s.Time.Start().World)
+	p := script.NewPlayer(s.Script, s.Timeline.Start().World)
 	for _, more := p.Next(); more; _, more = p.Next() {
 	}
 	for _, q := range p.At().Line()[1:] {
@@ -134,7 +134,7 @@ func playAndWander(t *testing.T, s *Session, rng func(int) int) {
 	}
 	menu := engine.Menu{Crashes: engine.Any, Drops: engine.Any, Dups: engine.Any, Calls: s.Script.Head.Config.Menu.Calls}
 	for range 12 {
-		choices := s.Time.Cursor().World.Enabled(&menu, nil)
+		choices := s.Timeline.Cursor().World.Enabled(&menu, nil)
 		if len(choices) == 0 {
 			return
 		}
@@ -174,7 +174,7 @@ func TestWrongAnswersConcernTheSameKindOfMessage(t *testing.T) {
 	preset, _ := presets.Find("log-basic")
 	s := beginSession(t, preset.Script)
 	s.PlayTo(AtEnd)
-	line := slices.Clone(s.Time.Line())
+	line := slices.Clone(s.Timeline.Line())
 
 	kindOf := map[string]string{} // by a step's description
 	for _, p := range line[1:] {
@@ -187,7 +187,7 @@ func TestWrongAnswersConcernTheSameKindOfMessage(t *testing.T) {
 		}
 	}()
 	for i, p := range line[1:] {
-		s.Time.Seek(i)
+		s.Timeline.Seek(i)
 		q := s.Lesson.makePrediction(p.Choice)
 		for j := 0; q != nil && j < len(q.Answers); j++ {
 			answers++

@@ -11,12 +11,12 @@ import (
 type Progress struct {
 	Lesson   string                     // the lesson's ID; empty: save nothing
 	pending  []func(*userdata.Progress) // updates that are not written yet
-	Wrong    error                      // the error of the last write; nil if nothing is pending
+	WriteErr error                      // the error of the last write; nil if nothing is pending
 	reported bool
 }
 
-// KeepProgress turns on saving the student's progress, if the script belongs to a built-in lesson.
-func (l *Lesson) KeepProgress() {
+// EnableProgressSaving turns on saving the student's progress, if the script belongs to a built-in lesson.
+func (l *Lesson) EnableProgressSaving() {
 	id := l.session.Script.Head.Lesson.ID
 	if builtIn, ok := presets.FindLesson(id); ok && builtIn.ID == id {
 		l.Progress.Lesson = id
@@ -51,21 +51,21 @@ func (p *Progress) flush() {
 	if len(p.pending) == 0 {
 		return
 	}
-	p.Wrong = userdata.ChangeProgress(func(all *userdata.Progress) {
+	p.WriteErr = userdata.ChangeProgress(func(all *userdata.Progress) {
 		for _, do := range p.pending {
 			do(all)
 		}
 	})
-	if p.Wrong == nil {
+	if p.WriteErr == nil {
 		p.pending = nil
 	}
 }
 
-// News returns a message the first time that progress could not be saved, and otherwise "".
-func (p *Progress) News() string {
-	if p.Wrong == nil || p.reported {
+// TakeSaveNotice returns a message the first time that progress could not be saved, and otherwise "".
+func (p *Progress) TakeSaveNotice() string {
+	if p.WriteErr == nil || p.reported {
 		return ""
 	}
 	p.reported = true
-	return fmt.Sprintf(msgProgressWaits, p.Wrong)
+	return fmt.Sprintf(msgProgressWaits, p.WriteErr)
 }

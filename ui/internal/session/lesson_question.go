@@ -10,7 +10,9 @@ import (
 func (l *Lesson) HasOpenQuestion() bool { return l.Question() != nil }
 
 // Question returns the open question at the cursor, or nil.
-func (l *Lesson) Question() *script.Entry { return narrate.Question(l.VisibleEntries(), l.Answers) }
+func (l *Lesson) Question() *script.Entry {
+	return narrate.FindOpenQuestion(l.VisibleEntries(), l.Answers)
+}
 
 // HasDeferredQuestion reports whether DeferredQuestion returns a question.
 func (l *Lesson) HasDeferredQuestion() bool { return l.DeferredQuestion() != nil }
@@ -18,7 +20,7 @@ func (l *Lesson) HasDeferredQuestion() bool { return l.DeferredQuestion() != nil
 // DeferredQuestion returns the unanswered question at the cursor if it is deferred, and otherwise nil. A deferred question
 // is hidden until the user has seen the step's decision or violation.
 func (l *Lesson) DeferredQuestion() *script.Entry {
-	q := narrate.Question(l.notesAtCursor(), l.Answers)
+	q := narrate.FindOpenQuestion(l.notesAtCursor(), l.Answers)
 	if q == nil || !l.isDeferred(q) {
 		return nil
 	}
@@ -28,7 +30,7 @@ func (l *Lesson) DeferredQuestion() *script.Entry {
 // isDeferred reports whether q, the script's question at the cursor, is held back to be asked later.
 func (l *Lesson) isDeferred(q *script.Entry) bool {
 	switch {
-	case !l.Patient: // this front end asks every question at once
+	case !l.DefersQuestions: // this front end asks every question at once
 		return false
 	case l.GuestQuestion() != nil: // a question from the run shown beside this one replaces q
 		return false
@@ -38,8 +40,8 @@ func (l *Lesson) isDeferred(q *script.Entry) bool {
 		return q != l.openedQuestion
 	}
 
-	hasSeenOutcome := l.Passed[q]
-	return !hasSeenOutcome && l.showsOutcomeFirst(l.session.Time.Cursor(), q)
+	hasSeenOutcome := l.Skipped[q]
+	return !hasSeenOutcome && l.showsOutcomeFirst(l.session.Timeline.Cursor(), q)
 }
 
 // showsOutcomeFirst caches narrate.OutcomeComesFirst, because every frame asks.
@@ -72,7 +74,7 @@ func (l *Lesson) OpenDeferredQuestion() bool {
 
 // setOutcomeSeen stores whether the user has seen the outcome of the step at which q is asked. Until then, the
 // screen hides that outcome while q is open, because it might give the answer away.
-func (l *Lesson) setOutcomeSeen(q *script.Entry, isSeen bool) { l.Passed[q] = isSeen }
+func (l *Lesson) setOutcomeSeen(q *script.Entry, isSeen bool) { l.Skipped[q] = isSeen }
 
 // openQuestion opens any deferred question at the cursor, and reports whether a question now awaits an answer.
 func (l *Lesson) openQuestion() bool {
@@ -86,7 +88,7 @@ func (l *Lesson) FollowPresenter(isAsked, isOutcomeSeen bool) {
 	l.followsPresenter = true
 	l.openedQuestion = nil
 
-	unanswered := narrate.Question(l.notesAtCursor(), l.Answers)
+	unanswered := narrate.FindOpenQuestion(l.notesAtCursor(), l.Answers)
 	if unanswered != nil && isAsked {
 		l.openedQuestion = unanswered
 		l.setOutcomeSeen(unanswered, isOutcomeSeen)
@@ -98,13 +100,13 @@ func (l *Lesson) FollowPresenter(isAsked, isOutcomeSeen bool) {
 // question.
 func (l *Lesson) HidesOutcome() bool {
 	q := l.Question()
-	return q != nil && q != l.predicted.entry && q != l.GuestQuestion() && !l.Passed[q]
+	return q != nil && q != l.predicted.entry && q != l.GuestQuestion() && !l.Skipped[q]
 }
 
 // SkipQuestion skips the open question and reveals the step's decision or violation. It returns false if no
 // such outcome was being withheld.
 func (l *Lesson) SkipQuestion() bool {
-	if !l.HidesOutcome() || !narrate.Climax(l.session.Time.Cursor()) {
+	if !l.HidesOutcome() || !narrate.IsDecisionOrViolation(l.session.Timeline.Cursor()) {
 		return false
 	}
 
@@ -143,7 +145,7 @@ func (l *Lesson) Answer(n int) string {
 // recordAnswer writes the user's answer n, counted from 1, to the recording. Only the first attempt at a question
 // counts toward the course progress.
 func (l *Lesson) recordAnswer(q *script.Entry, n int) {
-	if lastWrongAnswer := l.Tried[q]; lastWrongAnswer == 0 {
+	if lastWrongAnswer := l.WrongAnswers[q]; lastWrongAnswer == 0 {
 		l.Progress.noteAnswer(q.Text, q.Answers[n-1].Right)
 	}
 
@@ -154,11 +156,11 @@ func (l *Lesson) recordAnswer(q *script.Entry, n int) {
 // open.
 func (l *Lesson) applyAnswer(q *script.Entry, n int) {
 	if q.Objects(n) {
-		l.Tried[q] = n
+		l.WrongAnswers[q] = n
 		return
 	}
 	l.Answers[q] = n
-	delete(l.Tried, q)
+	delete(l.WrongAnswers, q)
 }
 
 // RevealCorrectAnswer reveals the correct answer to the open question, without counting towards any progress. It
@@ -169,6 +171,6 @@ func (l *Lesson) RevealCorrectAnswer() bool {
 		return false
 	}
 	l.Answers[q] = firstCorrectAnswer(q)
-	delete(l.Tried, q)
+	delete(l.WrongAnswers, q)
 	return true
 }

@@ -32,7 +32,7 @@ func (l *Lesson) routineChoiceAt(p *timeline.Point) (c engine.Choice, ok bool) {
 // returns the last violation that they cause, or else msg.
 func (l *Lesson) takeRoutineSteps(msg string) string {
 	for l.exercise.here.Reached == nil {
-		c, ok := l.routineChoiceAt(l.session.Time.Cursor())
+		c, ok := l.routineChoiceAt(l.session.Timeline.Cursor())
 		if !ok {
 			break
 		}
@@ -57,7 +57,7 @@ func (l *Lesson) decisionBehind(p *timeline.Point) *timeline.Point {
 
 // countRoutineSteps returns how many of the steps that count towards par were routine.
 func (l *Lesson) countRoutineSteps() (n int) {
-	p := l.session.Time.Cursor()
+	p := l.session.Timeline.Cursor()
 	for range l.StepsTaken() {
 		if l.decisionBehind(p) != p {
 			n++
@@ -71,14 +71,14 @@ func (l *Lesson) countRoutineSteps() (n int) {
 // way to it. In an exercise, they begin with the student's last step, and only those that are worth a pause have a
 // text.
 func (r *Reader) RoutineSteps() (cards []Card) {
-	row, at := r.Row(), r.At()
-	if c := row[at]; c.Kind != YourTurn && c.Kind != Reached {
+	row, at := r.Cards(), r.CardIndex()
+	if c := row[at]; c.Kind != ExerciseCard && c.Kind != SolvedCard {
 		return row[r.routineStart():at]
 	}
 	staged, decision := row[max(0, at-1)], r.Run.Lesson.decisionBehind(row[at].Point)
 	for p := row[at].Point; p != decision; {
 		p = p.Parent
-		cards = append(cards, Card{Kind: YourTurn, Routine: true, Point: p, Diagram: staged.Diagram, Grid: staged.Grid, History: staged.History, Hidden: staged.Hidden})
+		cards = append(cards, Card{Kind: ExerciseCard, Routine: true, Point: p, Diagram: staged.Diagram, Grid: staged.Grid, History: staged.History, Hidden: staged.Hidden})
 	}
 	slices.Reverse(cards)
 	r.Run.Lesson.captionNews(cards)

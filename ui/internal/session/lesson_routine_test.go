@@ -48,19 +48,19 @@ func TestDecisionsOfSolutionReachGoalInPar(t *testing.T) {
 	wantDecisions := map[string]int{"L1": 4, "L3": 6, "L12": 3, "L14": 2, "L15": 2}
 	for _, l := range testenv.Sample(t, presets.Course(), 4) {
 		r, head, decisions := openExercise(t, l.ID), l.Exercise().Head.Lesson, 0
-		for ; r.Card().Kind == session.YourTurn && r.Run.Lesson.StepsTaken() < head.Par; decisions++ {
-			w := r.Run.Time.Cursor().World
+		for ; r.Card().Kind == session.ExerciseCard && r.Run.Lesson.StepsTaken() < head.Par; decisions++ {
+			w := r.Run.Timeline.Cursor().World
 			c, err := w.Resolve(head.Solution[r.Run.Lesson.StepsTaken()])
 			if err != nil {
 				t.Errorf("%s after %d steps: %v", l.ID, r.Run.Lesson.StepsTaken(), err)
 				break
 			}
-			if hint := explain.Move(w, c); fileSyntax.MatchString(hint) {
+			if hint := explain.FormatInstruction(w, c); fileSyntax.MatchString(hint) {
 				t.Errorf("%s: got the hint %q, want a sentence", l.ID, hint)
 			}
 			r.Take(c)
 		}
-		if r.Card().Kind != session.Reached || r.Run.Lesson.StepsTaken() != head.Par {
+		if r.Card().Kind != session.SolvedCard || r.Run.Lesson.StepsTaken() != head.Par {
 			t.Errorf("%s: got %q, want it solved in %d steps", l.ID, r.Run.Lesson.DescribeGoal(), head.Par)
 		}
 		if want := wantDecisions[l.ID]; want > 0 && decisions != want {
@@ -76,7 +76,7 @@ func TestBackUndoesDecisionWithItsRoutineSteps(t *testing.T) {
 		t.Errorf("got %d steps and %d cards before the last, want 5 and 4", took, played)
 	}
 	takeLine(t, r, "call c1 get tea via dev4")
-	if got := r.OutOfReach(); !strings.Contains(got, "c1 read through D") || !strings.Contains(got, "returns to step 5") {
+	if got := r.ExplainLostGoal(); !strings.Contains(got, "c1 read through D") || !strings.Contains(got, "returns to step 5") {
 		t.Errorf("got %q, want the read through D as the reason, and a way back to step 5", got)
 	}
 	for _, want := range []int{5, 0} {
@@ -91,7 +91,7 @@ func TestDeadEndInRoutineStepGoesBackToDecision(t *testing.T) {
 	r := openExercise(t, "L3")
 	takeLine(t, r, "call P2 propose apple")
 	takeLine(t, r, "deliver P2>A1 prepare")
-	if got := r.OutOfReach(); !strings.Contains(got, "since step 2") || !strings.Contains(got, "returns to step 1") {
+	if got := r.ExplainLostGoal(); !strings.Contains(got, "since step 2") || !strings.Contains(got, "returns to step 1") {
 		t.Errorf("got %q, want step 2 as the mistake", got)
 	}
 	if err := r.Back(); err != nil || r.Run.Lesson.StepsTaken() != 1 {
@@ -104,7 +104,7 @@ func TestOfferedStepsOfLesson18StayInItsTwoEpochs(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	for range testenv.Pick(5, 100) {
 		r := openExercise(t, "L18")
-		for r.Card().Kind == session.YourTurn && r.Run.Lesson.StepsTaken() < 15 {
+		for r.Card().Kind == session.ExerciseCard && r.Run.Lesson.StepsTaken() < 15 {
 			offered := append(r.Choices(false), r.Choices(true)...)
 			if len(offered) == 0 {
 				break
@@ -112,7 +112,7 @@ func TestOfferedStepsOfLesson18StayInItsTwoEpochs(t *testing.T) {
 			r.Take(offered[random.IntN(len(offered))])
 		}
 
-		at := r.Run.Time.Cursor()
+		at := r.Run.Timeline.Cursor()
 		withinLimit, err := script.Compile(`field("controller", "config") < "3"`, at.World.System())
 		if err != nil {
 			t.Fatal(err)

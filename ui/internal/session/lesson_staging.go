@@ -117,5 +117,5 @@ func (l *Lesson) Subject() script.Subject {
 			break
 		}
 	}
-	return script.SubjectOf(text, l.session.Time.Cursor().State().System())
+	return script.SubjectOf(text, l.session.Timeline.Cursor().State().System())
 }

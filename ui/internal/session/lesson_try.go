@@ -29,12 +29,12 @@ func (l *Lesson) PendingTrial() *script.Entry {
 
 // DescribeTrial returns the instruction for the "try" entry e.
 func (l *Lesson) DescribeTrial(e *script.Entry) string {
-	sys := l.session.Time.Cursor().World.System()
+	sys := l.session.Timeline.Cursor().World.System()
 	property := modelcheck.Property(sys, "")
 	about := modelcheck.Question(modelcheck.About{Property: property})
 	if property != nil {
 		from := "here"
-		if l.trialStart() != l.session.Time.Cursor() {
+		if l.trialStart() != l.session.Timeline.Cursor() {
 			from = "where your turn began"
 		}
 		about = fmt.Sprintf(noteCan, narrate.Clean(property.Name), from)
@@ -56,21 +56,21 @@ func (l *Lesson) trialStart() *timeline.Point {
 	if x := &l.exercise; x.inside && x.here.Reached != nil {
 		return x.set.Start()
 	}
-	return l.session.Time.Cursor()
+	return l.session.Timeline.Cursor()
 }
 
-// Tried is the result of the search for a "try" entry.
-type Tried struct {
-	entry  *script.Entry
-	answer string
-	Walk   *script.Script // the counterexample as a script, or nil
-	At     int            // the step of AddFoundRun at which the counterexample begins
-	err    error
+// TrialResult is the result of the search for a "try" entry.
+type TrialResult struct {
+	entry          *script.Entry
+	answer         string
+	Counterexample *script.Script // the counterexample as a script, or nil
+	At             int            // the step of that script at which the counterexample begins
+	err            error
 }
 
 // StartTrial returns the search for the "try" entry e, with its rule switched as e says. Run it in the
 // background and pass its result to StoreTrial.
-func (l *Lesson) StartTrial(e *script.Entry, protocols script.Registry) (search func() Tried, err error) {
+func (l *Lesson) StartTrial(e *script.Entry, protocols script.Registry) (search func() TrialResult, err error) {
 	from := l.trialStart()
 	cfg := from.World.System().Config()
 	if rule, on := e.Rule(); rule != "" && cfg.On(rule) != on {
@@ -92,8 +92,8 @@ func (l *Lesson) StartTrial(e *script.Entry, protocols script.Registry) (search 
 		return nil, err
 	}
 	o := explore.Options{MaxMemory: modelcheck.Memory(searchMemory), Reduce: about.Reductions(), Rest: l.session.Inquiry.Yield}
-	return func() Tried {
-		t := Tried{entry: e, At: len(taken)}
+	return func() TrialResult {
+		t := TrialResult{entry: e, At: len(taken)}
 		r, err := modelcheck.Break(context.Background(), at, about.Property, w, o)
 		if err != nil {
 			t.err = err
@@ -104,7 +104,7 @@ func (l *Lesson) StartTrial(e *script.Entry, protocols script.Registry) (search 
 		t.err = err
 		if err == nil && r.Broken != nil && len(run) > 0 {
 			other.addCounterexample(e, taken, run)
-			t.Walk = other.Script
+			t.Counterexample = other.Script
 		}
 		return t
 	}, nil
@@ -124,7 +124,7 @@ func (l *Lesson) newFoundVariant(cfg engine.Config) *Variant {
 // addCounterexample appends the known steps and then the narrated counterexample to the script.
 func (v *Variant) addCounterexample(e *script.Entry, known, found []engine.Choice) {
 	v.addChoices(known)
-	v.addNarration(fmt.Sprintf(noteTrial, narrate.Steps(len(found))))
+	v.addNarration(fmt.Sprintf(noteTrial, narrate.FormatSteps(len(found))))
 	v.addChoices(found)
 	if rule, on := e.Rule(); rule != "" && !on {
 		v.addNarration(noteRuleOver)
@@ -140,10 +140,10 @@ func (v *Variant) addChoices(choices []engine.Choice) {
 }
 
 // IsTrialPending reports whether the lesson still waits for t; the student may have moved on.
-func (l *Lesson) IsTrialPending(t Tried) bool { return t.entry == l.PendingTrial() }
+func (l *Lesson) IsTrialPending(t TrialResult) bool { return t.entry == l.PendingTrial() }
 
 // StoreTrial stores the result of StartTrial. It returns an error message, or "".
-func (l *Lesson) StoreTrial(t Tried) string {
+func (l *Lesson) StoreTrial(t TrialResult) string {
 	if t.err != nil {
 		return narrate.Clean(t.err.Error())
 	}

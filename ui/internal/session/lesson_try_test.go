@@ -47,7 +47,7 @@ func TestVerdictOfEachTryItCard(t *testing.T) {
 		}
 		var verdicts []string
 		for p, over := (&student{T: t, r: r}), false; !over; over = p.advance() {
-			if r.ToTry() == nil {
+			if r.PendingTrial() == nil {
 				continue
 			}
 			entry := r.Card().Entry

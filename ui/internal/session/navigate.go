@@ -11,7 +11,7 @@ import (
 
 // Back moves the cursor one step back. The step is kept, so Forward returns to it.
 func (s *Session) Back() string {
-	at := s.Time.Cursor()
+	at := s.Timeline.Cursor()
 	if at.Parent == nil {
 		return msgAtStart
 	}
@@ -41,7 +41,7 @@ func (s *Session) cancelConflictingSimulation() {
 		return
 	}
 
-	if next := successorOn(s.Time.Line(), switchPoint); next != nil && !next.Timing.Timed() {
+	if next := successorOn(s.Timeline.Line(), switchPoint); next != nil && !next.Timing.Timed() {
 		s.Inputs.RunsOnFrom = nil
 	}
 }
@@ -56,7 +56,7 @@ func successorOn(path []*timeline.Point, p *timeline.Point) *timeline.Point {
 
 // Seek moves the cursor to a step of the current line, as far as that has been revealed.
 func (s *Session) Seek(step int) {
-	s.History.Seek(min(step, len(s.Time.Line())-1))
+	s.History.Seek(min(step, len(s.Timeline.Line())-1))
 	s.refresh()
 }
 
@@ -115,11 +115,11 @@ func (s *Session) GoToBranch(b *timeline.Branch) {
 // visitEnding selects the line to a point. The cursor returns to the step at which the user last left its branch, or else goes
 // to that point.
 func (s *Session) visitEnding(end *timeline.Point) {
-	if end.On(s.Time.Line()) {
+	if end.On(s.Timeline.Line()) {
 		return
 	}
 
 	last := cmp.Or(s.lastVisited[end.Branch], end)
-	s.lastVisited[s.Time.CurrentBranch()] = s.Time.Cursor() // which may be the same, if an undone step continues it
+	s.lastVisited[s.Timeline.CurrentBranch()] = s.Timeline.Cursor() // which may be the same, if an undone step continues it
 	s.jumpTowards(end, min(last.Step, end.Step))
 }

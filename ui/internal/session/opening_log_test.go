@@ -33,7 +33,7 @@ func (c cluster) wantLogOpening() {
 
 func (c cluster) countRepeatedAccepts() (repeated int) {
 	seen := map[string]bool{}
-	for _, p := range c.Time.Line()[1:] {
+	for _, p := range c.Timeline.Line()[1:] {
 		if p.Choice.Verb == engine.DeliverMsg && p.Choice.Kind == "accept" {
 			if seen[p.Choice.Line()] {
 				repeated++
@@ -125,7 +125,7 @@ func disturbLogOpening(t *testing.T, opening string) {
 		c.repairAll()
 		c.run(15)
 
-		for _, p := range c.Time.Line()[1:] {
+		for _, p := range c.Timeline.Line()[1:] {
 			m, _ := explain.MomentAt(p)
 			for claim, holds := range logOpeningClaims {
 				if !strings.Contains(m.Headline+m.Reason, claim) {
@@ -139,7 +139,7 @@ func disturbLogOpening(t *testing.T, opening string) {
 		}
 
 		c.run(45)
-		if got := countFacts(c.Time.Cursor(), "chosen"); got < 3 {
+		if got := countFacts(c.Timeline.Cursor(), "chosen"); got < 3 {
 			t.Errorf("seed %d: the repaired cluster has chosen %d slots, want at least 3:\n%s", seed, got, c.listCaptions())
 		}
 	}
@@ -162,7 +162,7 @@ func TestClientsAreServedSoonAfterAFailover(t *testing.T) {
 
 			var sinceElection time.Duration
 			served := map[engine.NodeID]bool{}
-			for _, p := range c.Time.Line()[1:] {
+			for _, p := range c.Timeline.Line()[1:] {
 				if countFacts(p.Parent, "leads") < 2 || len(served) == 2 {
 					continue
 				}
@@ -184,7 +184,7 @@ func TestUntouchedLogSendsItsFirstCommandOnce(t *testing.T) {
 		c.run(12)
 
 		arrivals := 0
-		for _, p := range c.Time.Line()[1:] {
+		for _, p := range c.Timeline.Line()[1:] {
 			if p.Choice.Verb == engine.DeliverMsg && p.Choice.Kind == "request" && p.Choice.Key == "c1.1" {
 				arrivals++
 			}

@@ -31,7 +31,7 @@ func (c cluster) typeLines(lines ...string) {
 // listCaptions returns the captions of all key moments so far, one to a line.
 func (c cluster) listCaptions() string {
 	var text strings.Builder
-	for _, m := range c.Moments.Line(c.Time.Cursor()) {
+	for _, m := range c.Moments.Line(c.Timeline.Cursor()) {
 		fmt.Fprintln(&text, m.Headline, m.Reason)
 	}
 	return text.String()
@@ -78,7 +78,7 @@ func TestProposersRaceWhenARuleIsOff(t *testing.T) {
 	lines := func(config string) (steps []string) {
 		c := play(t, config, 2003)
 		c.run(3)
-		for _, p := range c.Time.Line()[1:] {
+		for _, p := range c.Timeline.Line()[1:] {
 			steps = append(steps, p.Choice.Line())
 		}
 		return steps
@@ -181,7 +181,7 @@ func TestDisturbedPaxosOpeningIsTruthfulAndLive(t *testing.T) {
 		if c.world().Up("P2") && !c.hasProposed("P2") {
 			t.Errorf("seed %d: P2 never comes:\n%s", seed, c.listCaptions())
 		}
-		for _, p := range c.Time.Line()[1:] {
+		for _, p := range c.Timeline.Line()[1:] {
 			if claim := c.findFalseClaim(p, checked); claim != "" {
 				t.Errorf("seed %d, step %d: %q is false:\n%s", seed, p.Step, claim, c.listCaptions())
 			}

@@ -14,7 +14,7 @@ const openingStore = "quorum opening=conflict"
 
 // findOverlap returns the first point at which two requests are pending, or nil.
 func findOverlap(c cluster) *timeline.Point {
-	line := c.Time.Line()
+	line := c.Timeline.Line()
 	i := slices.IndexFunc(line, func(p *timeline.Point) bool { return len(p.State().History().AllPending()) > 1 })
 	if i < 0 {
 		return nil
@@ -27,7 +27,7 @@ func TestOpeningHasOneConflict(t *testing.T) {
 		c := play(t, openingStore+" "+settings, 3)
 		c.Elapse(2 * time.Minute)
 		overlaps := 0
-		for _, p := range c.Time.Line()[1:] {
+		for _, p := range c.Timeline.Line()[1:] {
 			if len(p.State().History().AllPending()) == 2 && len(p.Parent.State().History().AllPending()) == 1 {
 				overlaps++
 			}
@@ -43,9 +43,9 @@ func TestOpeningLeavesADisturbedStoreAlone(t *testing.T) {
 		c := play(t, openingStore, 1)
 		c.Elapse(3 * time.Second)
 		c.Execute(input)
-		since := c.Time.Cursor().Step
+		since := c.Timeline.Cursor().Step
 		c.Elapse(time.Minute)
-		for _, p := range c.Time.Line()[since+1:] {
+		for _, p := range c.Timeline.Line()[since+1:] {
 			if len(p.State().History().AllPending()) > len(p.Parent.State().History().AllPending()) && len(p.Parent.State().History().AllPending()) > 0 {
 				t.Errorf("after %q, a client joins another's request at step %d", input, p.Step)
 			}
@@ -73,7 +73,7 @@ func TestConflictIsTheFirstOfferAfterTheOpening(t *testing.T) {
 	for seed := range testenv.Pick[uint64](3, 20) {
 		c := play(t, openingStore, seed+1)
 		isOffered := func(challenge playbook.Challenge) bool { _, ok := c.Lesson.SuggestChallenge(&challenge); return ok }
-		for c.Time.Cursor().Step < 200 && !slices.ContainsFunc(challenges, isOffered) {
+		for c.Timeline.Cursor().Step < 200 && !slices.ContainsFunc(challenges, isOffered) {
 			c.Step()
 		}
 
@@ -81,7 +81,7 @@ func TestConflictIsTheFirstOfferAfterTheOpening(t *testing.T) {
 		if first < 0 || challenges[first].Title != "Can you make two writes conflict?" {
 			t.Fatalf("seed %d: got the offer %d, want the conflict", seed+1, first)
 		}
-		if merge := c.Time.Cursor().World.History().Ops()[7]; merge.Name != "put" || merge.Outcome.String() != "ok" {
+		if merge := c.Timeline.Cursor().World.History().Ops()[7]; merge.Name != "put" || merge.Outcome.String() != "ok" {
 			t.Errorf("seed %d: the offer comes before the merge has succeeded", seed+1)
 		}
 

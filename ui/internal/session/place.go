@@ -19,15 +19,15 @@ func (r *Reader) Place() userdata.Place {
 		return r.parent.Place()
 	}
 	r.recordingPath = cmp.Or(r.Run.Journal.Path(), r.recordingPath) // remember it for after the recording is closed
-	at := userdata.Place{Scene: r.Lesson.Scenes[r.Scene].Name, Card: r.At(), Run: r.recordingPath, At: r.Run.Time.Cursor().ID()}
+	at := userdata.Place{Scene: r.Lesson.Scenes[r.Scene].Name, Card: r.CardIndex(), Run: r.recordingPath, At: r.Run.Timeline.Cursor().ID()}
 	x := &r.Run.Lesson.exercise
 	at.Hints, at.Given, at.Guide = x.helped, x.hints, x.guide
 	at.Seen, at.Of = r.Progress()
 	return at
 }
 
-// Keep saves the reader's place if it has changed.
-func (r *Reader) Keep() {
+// SavePlace saves the reader's place if it has changed.
+func (r *Reader) SavePlace() {
 	if r.parent != nil || r.apart {
 		return
 	}
@@ -44,29 +44,29 @@ func (r *Reader) Keep() {
 	})
 }
 
-// Looks marks the lesson as only being viewed: the place is not saved until the student moves on,
+// MarkViewOnly marks the lesson as only being viewed: the place is not saved until the student moves on,
 // and never for a recording from outside the student's own folder.
-func (r *Reader) Looks() {
+func (r *Reader) MarkViewOnly() {
 	r.saved = r.Place()
 	r.apart = r.recordingPath != "" && filepath.Dir(r.recordingPath) != userdata.Folder()
 }
 
-// Apart reports whether this reading leaves the student's saved place unchanged.
-func (r *Reader) Apart() bool { return r.apart }
+// IsDetached reports whether this reading leaves the student's saved place unchanged.
+func (r *Reader) IsDetached() bool { return r.apart }
 
 // BackTo returns to card c after the student has explored the run freely.
 func (r *Reader) BackTo(c Card) {
-	r.Run.Free = false
+	r.Run.InSandbox = false
 	r.Run.Jump(c.position())
 	r.showCard(r.card)
 }
 
-// Text returns the lesson's current run as a recording, even if none is being saved.
-func (r *Reader) Text() string {
+// RecordingText returns the lesson's current run as a recording, even if none is being saved.
+func (r *Reader) RecordingText() string {
 	if r.parent != nil {
-		return r.parent.Text()
+		return r.parent.RecordingText()
 	}
-	return r.Run.Journal.Whole()
+	return r.Run.Journal.CompleteText()
 }
 
 // SceneOf reports whether s, called name, is an unchanged scene of the built-in course, and returns
@@ -80,9 +80,9 @@ func SceneOf(s *script.Script, name string) (l presets.Lesson, at int, ok bool) 
 	return l, at, at >= 0
 }
 
-// Was returns the student's saved place in a lesson, and its recording if that is readable. The
+// LoadSavedPlace returns the student's saved place in a lesson, and its recording if that is readable. The
 // Scene is empty if there is no such place.
-func Was(lesson string) (at userdata.Place, kept *script.Script) {
+func LoadSavedPlace(lesson string) (at userdata.Place, kept *script.Script) {
 	if p, err := userdata.ReadProgress(); err == nil {
 		at = p.Places[lesson]
 	}
@@ -92,11 +92,11 @@ func Was(lesson string) (at userdata.Place, kept *script.Script) {
 	return at, kept
 }
 
-// Enter opens a scene of a lesson at a step, a mark or a point. If to is empty, it resumes at the
+// OpenScene opens a scene of a lesson at a step, a mark or a point. If to is empty, it resumes at the
 // saved place was, provided that scene is the first one or the saved one.
-func Enter(l presets.Lesson, scene int, to string, was userdata.Place, kept *script.Script, open func(presets.Preset) (*Session, error)) (r *Reader, msg string, err error) {
+func OpenScene(l presets.Lesson, scene int, to string, was userdata.Place, kept *script.Script, open func(presets.Preset) (*Session, error)) (r *Reader, msg string, err error) {
 	if to == "" && was.Scene != "" && (scene == 0 || was.Scene == l.Scenes[scene].Name) {
-		return Return(l, was, kept, open)
+		return ReopenAtPlace(l, was, kept, open)
 	}
 	if r, err = NewReader(l, scene, open); err == nil && to != "" {
 		r.GoTo(to)
@@ -104,9 +104,9 @@ func Enter(l presets.Lesson, scene int, to string, was userdata.Place, kept *scr
 	return r, "", err
 }
 
-// Return reopens a lesson at a saved place. kept is that place's recording, or nil. If the lesson
-// has changed since, Return goes to a nearby card and says so in msg.
-func Return(l presets.Lesson, to userdata.Place, kept *script.Script, open func(presets.Preset) (*Session, error)) (r *Reader, msg string, err error) {
+// ReopenAtPlace reopens a lesson at a saved place. kept is that place's recording, or nil. If the lesson
+// has changed since, ReopenAtPlace goes to a nearby card and says so in msg.
+func ReopenAtPlace(l presets.Lesson, to userdata.Place, kept *script.Script, open func(presets.Preset) (*Session, error)) (r *Reader, msg string, err error) {
 	// The scenes are sorted by name. If the saved one has been removed, the student goes on with the next.
 	scene := max(0, slices.IndexFunc(l.Scenes, func(p presets.Preset) bool { return p.Name >= to.Scene }))
 	if l.Scenes[scene].Name != to.Scene && scene > 0 {
@@ -121,7 +121,7 @@ func Return(l presets.Lesson, to userdata.Place, kept *script.Script, open func(
 	}
 	create := r.Run.Journal.Create // the replayed steps are already on disk; the next step starts a new file
 	r.Run.Journal.Create = nil
-	isRetaken := kept != nil && r.Run.Journal.Retake(kept)
+	isRetaken := kept != nil && r.Run.Journal.ReplayRecording(kept)
 
 	// If the narrated run has changed, the recorded steps leave it before its exercise. Play it first, then.
 	if isRetaken && r.Run.Lesson.exercise.set == nil && reachesExercise(kept, r.Run.Script) {
@@ -130,7 +130,7 @@ func Return(l presets.Lesson, to userdata.Place, kept *script.Script, open func(
 		}
 		r.Run.Journal.Create = nil
 		r.skipToEnd()
-		isRetaken, to.Card = r.Run.Journal.Retake(kept), -1
+		isRetaken, to.Card = r.Run.Journal.ReplayRecording(kept), -1
 	}
 	if kept != nil && !isRetaken {
 		if to.Card < 0 {
@@ -142,13 +142,13 @@ func Return(l presets.Lesson, to userdata.Place, kept *script.Script, open func(
 		r.Run.Journal.Create = nil
 		kept, msg = nil, msgOtherLesson
 	}
-	for len(r.Row()) <= to.Card && r.Run.NextUnrevealedMove() != nil {
+	for len(r.Cards()) <= to.Card && r.Run.NextUnrevealedMove() != nil {
 		r.Run.FollowScript()
 	}
 	if kept != nil {
 		r.recordingPath = to.Run
 		r.Run.Lesson.IsJustSolved()
-		if p := r.Run.Time.Find(to.At); p != nil && to.At != "" {
+		if p := r.Run.Timeline.Find(to.At); p != nil && to.At != "" {
 			r.Run.Jump(p)
 		}
 	}
@@ -168,9 +168,9 @@ func reachesExercise(kept, scene *script.Script) bool {
 	return slices.ContainsFunc(kept.Entries, func(e script.Entry) bool { return e.Kind == script.Mark && e.Text == scene.Head.Lesson.Begins })
 }
 
-// Rejoin opens the lesson that recording kept belongs to, at its end or at the point at.At. ok is
+// ReopenFromRecording opens the lesson that recording kept belongs to, at its end or at the point at.At. ok is
 // false if it is not a recording of an unmodified built-in lesson.
-func Rejoin(kept *script.Script, at userdata.Place, open func(presets.Preset) (*Session, error)) (r *Reader, msg string, ok bool) {
+func ReopenFromRecording(kept *script.Script, at userdata.Place, open func(presets.Preset) (*Session, error)) (r *Reader, msg string, ok bool) {
 	name, digest, _ := strings.Cut(kept.Head.From, " ")
 	p, ok := presets.Find(name)
 	if !ok || kept.Head.Encoding == 0 || p.Name != name {
@@ -185,7 +185,7 @@ func Rejoin(kept *script.Script, at userdata.Place, open func(presets.Preset) (*
 		return nil, "", false // its rules or settings were changed
 	}
 	at.Scene, at.Card = name, -1
-	r, msg, err := Return(l, at, kept, open)
+	r, msg, err := ReopenAtPlace(l, at, kept, open)
 	return r, msg, err == nil
 }
 
@@ -193,12 +193,12 @@ func Rejoin(kept *script.Script, at userdata.Place, open func(presets.Preset) (*
 // else the last.
 func (r *Reader) cardAtCursor() (at int) {
 	p := r.Run.LastScriptedUpToCursor()
-	for i, c := range r.Row() {
-		if c.position() != p && c.Kind != YourTurn {
+	for i, c := range r.Cards() {
+		if c.position() != p && c.Kind != ExerciseCard {
 			continue
 		}
 		at = i
-		if (c.Kind == Asking && r.Run.Lesson.Answers[c.Entry] == 0) || (c.Kind == Trying && r.Run.Lesson.Trials[c.Entry] == "") {
+		if (c.Kind == QuestionCard && r.Run.Lesson.Answers[c.Entry] == 0) || (c.Kind == TrialCard && r.Run.Lesson.Trials[c.Entry] == "") {
 			break
 		}
 	}
@@ -207,7 +207,7 @@ func (r *Reader) cardAtCursor() (at int) {
 
 // chapterStartCard returns the index of the first card of the current chapter.
 func (r *Reader) chapterStartCard() (at int) {
-	for i, c := range r.Row()[:r.cardAtCursor()+1] {
+	for i, c := range r.Cards()[:r.cardAtCursor()+1] {
 		if c.Title != "" {
 			at = i
 		}
@@ -224,8 +224,8 @@ func (r *Reader) GoTo(at string) {
 	}
 
 	r.Run.PlayTo(at)
-	target := r.Run.Time.Cursor()
-	cards := r.Row()
+	target := r.Run.Timeline.Cursor()
+	cards := r.Cards()
 	card := slices.IndexFunc(cards, func(c Card) bool { return c.Point == target })
 	card = max(card, 0) // if the target has no card, show the scene's first
 	r.markDoneBefore(card)
@@ -235,11 +235,11 @@ func (r *Reader) GoTo(at string) {
 // markDoneBefore marks the questions and searches before a card as done, so that they are not asked
 // again.
 func (r *Reader) markDoneBefore(card int) {
-	for _, c := range r.Row()[:min(max(card, 0), len(r.Row()))] {
+	for _, c := range r.Cards()[:min(max(card, 0), len(r.Cards()))] {
 		switch {
-		case c.Kind == Asking && r.Run.Lesson.Answers[c.Entry] == 0:
+		case c.Kind == QuestionCard && r.Run.Lesson.Answers[c.Entry] == 0:
 			r.Run.Lesson.Answers[c.Entry] = firstCorrectAnswer(c.Entry)
-		case c.Kind == Trying && r.Run.Lesson.Trials[c.Entry] == "":
+		case c.Kind == TrialCard && r.Run.Lesson.Trials[c.Entry] == "":
 			r.Run.Lesson.Trials[c.Entry] = noteTriedBefore
 		}
 	}

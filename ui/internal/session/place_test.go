@@ -21,7 +21,7 @@ func describeReader(r *session.Reader) string {
 	n, of := r.Progress()
 	text := fmt.Sprintf("%d of %d, kind %d: %s %s, at %s; steps %d", n, of, c.Kind, c.Title, c.Text, c.Point.ID(), r.Run.Lesson.StepsTaken())
 	if c.Entry != nil {
-		text += fmt.Sprintf("; %s: answer %d, before it %d", c.Entry.Text, r.Run.Lesson.Answers[c.Entry], r.Run.Lesson.Tried[c.Entry])
+		text += fmt.Sprintf("; %s: answer %d, before it %d", c.Entry.Text, r.Run.Lesson.Answers[c.Entry], r.Run.Lesson.WrongAnswers[c.Entry])
 	}
 	return text + fmt.Sprint("; ", r.Run.Lesson.HintsTaken(), " hints; ", len(r.Choices(false)), " choices")
 }
@@ -50,10 +50,10 @@ func TestReturnRestoresPlace(t *testing.T) {
 				if rng.IntN(4) > 0 {
 					continue
 				}
-				if c := r.Card(); c.Kind == session.Asking && r.Run.Lesson.Answers[c.Entry] == 0 {
+				if c := r.Card(); c.Kind == session.QuestionCard && r.Run.Lesson.Answers[c.Entry] == 0 {
 					r.Answer(1) // right or wrong
 				}
-				if r.Card().Kind == session.YourTurn && rng.IntN(2) == 0 {
+				if r.Card().Kind == session.ExerciseCard && rng.IntN(2) == 0 {
 					r.Run.Lesson.TakeHint()
 				}
 				place := r.Place()
@@ -67,7 +67,7 @@ func TestReturnRestoresPlace(t *testing.T) {
 						t.Fatal(err)
 					}
 				}
-				again, msg, err := session.Return(l, place, kept, openPreset)
+				again, msg, err := session.ReopenAtPlace(l, place, kept, openPreset)
 				if err != nil || msg != "" {
 					t.Fatalf("Return = %q, %v, want no message and no error", msg, err)
 				}
@@ -84,8 +84,8 @@ func TestEnterAtEndShowsExercise(t *testing.T) {
 	for _, id := range []string{"L2", "L5"} {
 		l, _ := presets.FindLesson(id)
 		scene := slices.IndexFunc(l.Scenes, func(p presets.Preset) bool { return p.Script == l.Exercise() })
-		r, _, err := session.Enter(l, scene, session.AtEnd, userdata.Place{}, nil, openPreset)
-		if err != nil || r.Card().Kind != session.YourTurn {
+		r, _, err := session.OpenScene(l, scene, session.AtEnd, userdata.Place{}, nil, openPreset)
+		if err != nil || r.Card().Kind != session.ExerciseCard {
 			t.Errorf("%s: got card %+v and error %v, want the exercise", id, r.Card(), err)
 		}
 	}
@@ -94,15 +94,15 @@ func TestEnterAtEndShowsExercise(t *testing.T) {
 // A lesson that gains or loses a card elsewhere keeps the student's place in its exercise.
 func TestPlaceInExerciseSurvivesChangeOfLength(t *testing.T) {
 	l, _ := presets.FindLesson("L5")
-	r, _, err := session.Enter(l, 0, session.AtEnd, userdata.Place{}, nil, openPreset)
+	r, _, err := session.OpenScene(l, 0, session.AtEnd, userdata.Place{}, nil, openPreset)
 	if err != nil {
 		t.Fatal(err)
 	}
 	place := r.Place()
 	place.Of -= 7
 
-	again, _, err := session.Return(l, place, nil, openPreset)
-	if err != nil || again.Card().Kind != session.YourTurn {
+	again, _, err := session.ReopenAtPlace(l, place, nil, openPreset)
+	if err != nil || again.Card().Kind != session.ExerciseCard {
 		t.Errorf("got card %+v and error %v, want the exercise", again.Card(), err)
 	}
 }
@@ -117,11 +117,11 @@ func TestReviewAfterExerciseShowsSolvedRun(t *testing.T) {
 			if entries[i].Kind != script.Ask {
 				continue
 			}
-			r, err := session.Once(l, scene, &entries[i], openPreset)
+			r, err := session.OpenForReview(l, scene, &entries[i], openPreset)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if got, want := r.Run.Lesson.StepsTaken(), l.Exercise().Head.Lesson.Par; got != want || r.Waits() == "" {
+			if got, want := r.Run.Lesson.StepsTaken(), l.Exercise().Head.Lesson.Par; got != want || r.DescribeRequiredAction() == "" {
 				t.Errorf("%s: %q is shown after %d steps, want it open after %d", l.ID, entries[i].Text, got, want)
 			}
 		}
@@ -139,7 +139,7 @@ func TestReleasedRecordingResumesInItsExercise(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r, msg, ok := session.Rejoin(kept, userdata.Place{}, openPreset)
+		r, msg, ok := session.ReopenFromRecording(kept, userdata.Place{}, openPreset)
 		if !ok || msg != "" || r.Run.Lesson.StepsTaken() == 0 {
 			t.Errorf("%s: got %v, %q, want the student's steps in the exercise", file, ok, msg)
 		}
@@ -172,9 +172,9 @@ func TestRecordedAnswerSurvivesAnEditOfItsQuestion(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r.Run.Journal.Retake(&kept)
+		r.Run.Journal.ReplayRecording(&kept)
 		q := r.Card().Entry
-		if answer, tried := r.Run.Lesson.Answers[q], r.Run.Lesson.Tried[q]; answer != c.wantAnswer || tried != c.wantTried {
+		if answer, tried := r.Run.Lesson.Answers[q], r.Run.Lesson.WrongAnswers[q]; answer != c.wantAnswer || tried != c.wantTried {
 			t.Errorf("%s: got answer %d after trying %d, want %d after %d", name, answer, tried, c.wantAnswer, c.wantTried)
 		}
 	}
@@ -186,7 +186,7 @@ func TestReleasedRecordingWithoutLabelsRejoinsItsLesson(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, _, ok := session.Rejoin(kept, userdata.Place{}, openPreset); !ok {
+	if _, _, ok := session.ReopenFromRecording(kept, userdata.Place{}, openPreset); !ok {
 		t.Error("the recording does not open in its lesson")
 	}
 }

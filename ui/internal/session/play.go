@@ -37,7 +37,7 @@ func (s *Session) Step() action.Result {
 	}
 
 	// A counterexample to liveness ends in a cycle, which starts over.
-	if cycleStart := s.Inquiry.loops[s.Time.Cursor()]; cycleStart != nil {
+	if cycleStart := s.Inquiry.loops[s.Timeline.Cursor()]; cycleStart != nil {
 		s.Seek(cycleStart.Step)
 		return resultOf(action.CycleRestarts)
 	}
@@ -89,7 +89,7 @@ func (s *Session) arrive(move func()) action.Result {
 	case !s.HasNextStop() && !s.isAtFailure() && !s.hasWhatIfStep():
 		return resultOf(action.ScriptOver)
 	}
-	return action.Report(s.DescribeViolation(s.Time.Cursor()))
+	return action.Report(s.DescribeViolation(s.Timeline.Cursor()))
 }
 
 // stepOnce takes the next step, and reports whether there was one. If neither a script, the timeline nor the
@@ -108,7 +108,7 @@ func (s *Session) stepOnce(countFrom *timeline.Point, faultModel engine.Menu) (r
 func (s *Session) takeDefaultStep(countFrom *timeline.Point, faultModel engine.Menu) (action.Result, bool) {
 	c, found := s.scriptedChoice()
 	if !found {
-		c, found = script.Onward(s.Time.Cursor(), countFrom, faultModel)
+		c, found = script.Onward(s.Timeline.Cursor(), countFrom, faultModel)
 	}
 
 	if !found {
@@ -135,7 +135,7 @@ func (s *Session) pauseIfDue(result action.Result, canContinue bool) (action.Res
 		return result, false
 	}
 
-	if pause := s.Inquiry.findPause(s.Time.Cursor()); pause.Kind != action.Done {
+	if pause := s.Inquiry.findPause(s.Timeline.Cursor()); pause.Kind != action.Done {
 		return pause, false
 	}
 	hasJustWonOrLost := s.Lesson.challenge.isJustDecided()
@@ -176,7 +176,7 @@ func (s *Session) autoplayKnownStep() (result action.Result, canContinue bool) {
 func (s *Session) pauseAtChapter(result action.Result) (_ action.Result, canContinue bool) {
 	canContinue = result.Kind == action.Done || result.Kind == action.ScriptGoesBack || result.Kind == action.CycleRestarts
 	if canContinue && s.Lesson.atChapterStart() && !s.Replay {
-		if s.Moments.HasHeadingAt(s.Script, s.Time.Cursor()) { // a message would cover the heading
+		if s.Moments.HasHeadingAt(s.Script, s.Timeline.Cursor()) { // a message would cover the heading
 			return action.Result{}, false
 		}
 		return action.Report(msgChapter), false
@@ -187,11 +187,11 @@ func (s *Session) pauseAtChapter(result action.Result) (_ action.Result, canCont
 // autoplayExerciseStep takes a default step in an exercise, and reports whether autoplay can continue. It makes no
 // repairs and no requests, because those are the student's task.
 func (s *Session) autoplayExerciseStep() (result action.Result, canContinue bool) {
-	menu := s.Menu()
+	menu := s.FaultModel()
 	menu.NoRepair = true
 	menu.Calls = nil
 
-	result, taken := s.takeDefaultStep(s.Time.Cursor(), menu)
+	result, taken := s.takeDefaultStep(s.Timeline.Cursor(), menu)
 	return result, taken && result.Kind == action.Done
 }
 

@@ -30,7 +30,7 @@ func (r *Reader) Progress() (at, of int) {
 		of += scene.length
 	}
 	first := r.scenes[r.Scene].first
-	at += 1 + countStops(r.Row()[first:max(first, r.At())])
+	at += 1 + countStops(r.Cards()[first:max(first, r.CardIndex())])
 	return at, of + 1 // the closing card
 }
 
@@ -66,7 +66,7 @@ func countStops(cards []Card) (n int) {
 // routineStart returns the index of the first of the routine cards that directly precede the current
 // one, or else its own.
 func (r *Reader) routineStart() int {
-	row, from := r.Row(), r.At()
+	row, from := r.Cards(), r.CardIndex()
 	for from > r.firstIndex() && row[from-1].Routine {
 		from--
 	}
@@ -97,7 +97,7 @@ func (r *Reader) isOfThisEdition(to userdata.Place) bool {
 	if to.Card >= len(cards) {
 		return to.Of == of && to.Seen >= number
 	}
-	for _, c := range cards[min(r.At(), to.Card):to.Card] {
+	for _, c := range cards[min(r.CardIndex(), to.Card):to.Card] {
 		if !c.Routine {
 			number++
 		}
@@ -122,5 +122,5 @@ func (r *Reader) nearestCard(to userdata.Place) int {
 		}
 	}
 	best = max(best, r.firstIndex())
-	return best + max(0, slices.IndexFunc(cards[best:], func(c Told) bool { return !c.Routine }))
+	return best + max(0, slices.IndexFunc(cards[best:], func(c StoryCard) bool { return !c.Routine }))
 }

@@ -29,7 +29,7 @@ func (s *Session) Execute(line string) (msg, problem string) {
 	if problem == "" || isStep {
 		return msg, narrate.Clean(problem)
 	}
-	return msg, narrate.Clean(script.Advise(problem, line, s.Time.Cursor().World.System()))
+	return msg, narrate.Clean(script.Advise(problem, line, s.Timeline.Cursor().World.System()))
 }
 
 // execLine runs a line typed at the prompt: a command such as "undo", or else a line of the script language. It
@@ -76,7 +76,7 @@ func (s *Session) execScriptLine(line string) (msg, problem string) {
 	case script.Delay:
 		return s.cmdDelay(strings.TrimPrefix(e.Choice.Line(), "deliver "))
 	case script.All: // such as "deliver all"
-		displayNames := s.Time.Cursor().World.System().Config().Names
+		displayNames := s.Timeline.Cursor().World.System().Config().Names
 		e.Choice = e.Choice.ByID(displayNames) // the user may have typed display names for node IDs
 		return s.takeAll(e)
 	case script.Expect:
@@ -102,7 +102,7 @@ func (s *Session) cmdAnswer(n int) (msg, problem string) {
 
 // cmdChoose takes a step that the user has typed. The call of a busy client is queued instead.
 func (s *Session) cmdChoose(c engine.Choice) (msg, problem string) {
-	w := s.Time.Cursor().World
+	w := s.Timeline.Cursor().World
 	c = w.Spell(c) // translate the screen's names, such as "1a" for "prepare"
 	if c.Verb == engine.CallOp && s.isBusy(c.From) {
 		msg, err := s.Request(c)
@@ -121,28 +121,28 @@ func (s *Session) cmdChoose(c engine.Choice) (msg, problem string) {
 // takeAll takes each choice that an "all" line expands to, stopping at the first that produces a
 // message.
 func (s *Session) takeAll(e script.Entry) (msg, problem string) {
-	steps, err := e.Steps(s.Time.Cursor().World)
+	steps, err := e.Steps(s.Timeline.Cursor().World)
 	if err != nil {
 		return "", narrate.Clean(err.Error())
 	}
 
 	steps = s.withoutDelayed(steps)
 	for i, c := range steps {
-		before := s.Time.Cursor()
+		before := s.Timeline.Cursor()
 		msg = s.Take(c).Text
-		if s.Time.Cursor() == before || (msg != "" && i+1 < len(steps)) {
+		if s.Timeline.Cursor() == before || (msg != "" && i+1 < len(steps)) {
 			return msg, ""
 		}
 	}
-	return cmp.Or(msg, "Taken: "+narrate.Steps(len(steps))+"."), ""
+	return cmp.Or(msg, "Taken: "+narrate.FormatSteps(len(steps))+"."), ""
 }
 
 // cmdWhy explains why a choice is not possible or, without an argument, what blocks progress.
 func (s *Session) cmdWhy(line string) (msg, problem string) {
-	w := s.Time.Cursor().World
+	w := s.Timeline.Cursor().World
 	if line == "" {
 		if missing := w.Stuck(); len(missing) > 0 {
-			return "What blocks progress: " + narrate.OnScreenIn(w, strings.Join(missing, "; ")) + ".", ""
+			return "What blocks progress: " + narrate.WithDisplayNamesIn(w, strings.Join(missing, "; ")) + ".", ""
 		}
 		return msgNotStuck, ""
 	}
@@ -178,7 +178,7 @@ func (s *Session) addRemark(e script.Entry) (problem string) {
 // holds, it is recorded as an "expect" line, which replays check. offset is the expression's position in the typed
 // line, for the column in an error message.
 func (s *Session) cmdExpect(expression string, offset int) (msg, problem string) {
-	at := s.Time.Cursor()
+	at := s.Timeline.Cursor()
 	x, err := script.Compile(expression, at.World.System())
 	if err != nil {
 		return "", debugger.FormatLineError(err, offset)
@@ -212,10 +212,10 @@ func (s *Session) cmdMark(name string) (msg, problem string) {
 // backTarget returns the point that a "back" entry leads to from the cursor, or nil.
 func (s *Session) backTarget(e script.Entry) *timeline.Point {
 	if e.Text == "" {
-		return s.Time.Cursor().Up(e.N)
+		return s.Timeline.Cursor().Up(e.N)
 	}
 	s.revealRecording()
-	return s.Time.Find(e.Text)
+	return s.Timeline.Find(e.Text)
 }
 
 // cmdBack goes back by a number of steps, or to a named point.
@@ -224,10 +224,10 @@ func (s *Session) cmdBack(e script.Entry) (msg, problem string) {
 	case p != nil:
 		s.Jump(p)
 		return "", ""
-	case e.Text == "" && s.Time.Cursor().Step == 0:
+	case e.Text == "" && s.Timeline.Cursor().Step == 0:
 		return "", "this is step 0; there is no earlier one"
 	case e.Text == "":
-		return "", fmt.Sprintf("this is step %d; expected a number from 1 to %[1]d", s.Time.Cursor().Step)
+		return "", fmt.Sprintf("this is step %d; expected a number from 1 to %[1]d", s.Timeline.Cursor().Step)
 	}
 	return "", narrate.Clean("there is no point '" + e.Text + "'; expected a number of steps, a mark, or a point such as a7")
 }
@@ -235,14 +235,14 @@ func (s *Session) cmdBack(e script.Entry) (msg, problem string) {
 // Relabel switches the run to the named label set, such as the terms of a paper. The setting
 // survives a restart.
 func (s *Session) Relabel(name string) (msg, problem string) {
-	if err := s.Time.Relabel(name); err != nil {
+	if err := s.Timeline.Relabel(name); err != nil {
 		return "", narrate.Clean(err.Error())
 	}
 	again := *s.Script
 	again.Head.Config.Labels = name
 	s.Script = &again
 	s.refresh()
-	title := s.Time.Cursor().World.System().Protocol().LabelSet(name).Title
+	title := s.Timeline.Cursor().World.System().Protocol().LabelSet(name).Title
 	if title == "" {
 		return msgPlainNames, ""
 	}

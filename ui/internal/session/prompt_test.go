@@ -31,7 +31,7 @@ func TestPromptAcceptsScriptLines(t *testing.T) {
 			t.Errorf("%s: %q, %q; want %q, %q", c.line, msg, problem, c.said, c.wrong)
 		}
 	}
-	if step := s.Time.Cursor().Step; step != 4 || strings.Contains(s.Journal.Text(), "deliver all") {
+	if step := s.Timeline.Cursor().Step; step != 4 || strings.Contains(s.Journal.Text(), "deliver all") {
 		t.Errorf("got step %d, want 4 and a recording of single steps:\n%s", step, s.Journal.Text())
 	}
 }

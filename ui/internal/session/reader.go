@@ -13,17 +13,17 @@ import (
 	"synod/ui/internal/storage/userdata"
 )
 
-// Reader leads through a lesson card by card, for any front end. Onward advances, but never skips a
+// Reader leads through a lesson card by card, for any front end. Advance moves on, but never skips a
 // question, a search or the exercise.
 type Reader struct {
 	Lesson presets.Lesson
 	Scene  int      // index of the current scene
 	Run    *Session // the run of that scene, or a counterexample being viewed
-	Seed   string   // shuffles the answers (see narrate.Order); empty: the shared order
+	Seed   string   // shuffles the answers (see narrate.ShuffleAnswers); empty: the shared order
 
 	open          func(presets.Preset) (*Session, error)
 	scenes        []sceneState
-	card          int            // index into Row
+	card          int            // index into Cards
 	parent        *Reader        // the suspended lesson, while a counterexample is viewed
 	foundStory    *Story         // the Story of that counterexample
 	foundFirst    int            // the index of its first card
@@ -31,7 +31,7 @@ type Reader struct {
 	saved         userdata.Place // the place saved last
 	once          bool           // reviewing a single question
 	apart         bool           // do not save the place
-	unkept        []*Unkept
+	unkept        []*SaveError
 }
 
 // sceneState is the state of one scene (script) of a lesson.
@@ -50,8 +50,8 @@ func NewReader(l presets.Lesson, at int, open func(presets.Preset) (*Session, er
 	return r, r.switchScene(at)
 }
 
-// Once opens scene at of a lesson to review only the question q.
-func Once(l presets.Lesson, at int, q *script.Entry, open func(presets.Preset) (*Session, error)) (*Reader, error) {
+// OpenForReview opens scene at of a lesson to review only the question q.
+func OpenForReview(l presets.Lesson, at int, q *script.Entry, open func(presets.Preset) (*Session, error)) (*Reader, error) {
 	r, err := NewReader(l, at, open)
 	if err != nil {
 		return nil, err
@@ -72,7 +72,7 @@ func Once(l presets.Lesson, at int, q *script.Entry, open func(presets.Preset) (
 	} else {
 		r.Run.Lesson.PlayThrough(q)
 	}
-	card := slices.IndexFunc(r.Row(), func(c Card) bool { return c.Entry == q })
+	card := slices.IndexFunc(r.Cards(), func(c Card) bool { return c.Entry == q })
 	if card < 0 {
 		return nil, fmt.Errorf("lesson %s has no question '%s' any more", l.ID, asked)
 	}
@@ -132,15 +132,15 @@ func (r *Reader) switchScene(n int) error {
 // firstCard returns the index of the first card at the cursor, or 0.
 func firstCard(s *Session) int {
 	for i, c := range s.Lesson.Cards() {
-		if c.Point == s.Time.Cursor() {
+		if c.Point == s.Timeline.Cursor() {
 			return i
 		}
 	}
 	return 0
 }
 
-// Row returns the cards of the current scene that are available so far.
-func (r *Reader) Row() []Card {
+// Cards returns the cards of the current scene that are available so far.
+func (r *Reader) Cards() []Card {
 	row := r.Run.Lesson.Cards()
 	for i := 1; i < len(row); i++ {
 		if row[i-1].Routine && row[i].Title == "" {
@@ -152,7 +152,7 @@ func (r *Reader) Row() []Card {
 		return row
 	}
 	staging := r.Run.Lesson.stager.last
-	last := Card{Kind: YourTurn, Point: r.Run.Time.Cursor(), Diagram: row[len(row)-1].Diagram, Grid: isGrid(staging.picture), History: historyName(staging.picture), Hidden: staging.hidden}
+	last := Card{Kind: ExerciseCard, Point: r.Run.Timeline.Cursor(), Diagram: row[len(row)-1].Diagram, Grid: isGrid(staging.picture), History: historyName(staging.picture), Hidden: staging.hidden}
 	switch x := &r.Run.Lesson.exercise; {
 	case r.Run.NextUnrevealedMove() != nil:
 		return row
@@ -160,7 +160,7 @@ func (r *Reader) Row() []Card {
 		if r.Scene < len(r.scenes)-1 {
 			return row
 		}
-		last.Kind, last.Text = Closing, narrate.Clean(r.Lesson.Exercise().Head.Lesson.Recap)
+		last.Kind, last.Text = RecapCard, narrate.Clean(r.Lesson.Exercise().Head.Lesson.Recap)
 	case !x.inside:
 		last.Point = x.set.Start()
 	case last.Point != x.set.Start():
@@ -171,45 +171,45 @@ func (r *Reader) Row() []Card {
 
 // Card returns the current card.
 func (r *Reader) Card() Card {
-	row := r.Row()
+	row := r.Cards()
 	return row[min(r.card, len(row)-1)]
 }
 
 // showCard makes card n current, clamped to the row, and moves the cursor to its point.
 func (r *Reader) showCard(n int) {
-	row := r.Row()
+	row := r.Cards()
 	r.card = min(max(n, 0), len(row)-1)
-	if at := row[r.card].position(); at != r.Run.Time.Cursor() {
+	if at := row[r.card].position(); at != r.Run.Timeline.Cursor() {
 		r.Run.Jump(at)
 	}
 }
 
-// Waits returns what the student must do before leaving the current card, or "".
-func (r *Reader) Waits() string {
+// DescribeRequiredAction returns what the student must do before leaving the current card, or "".
+func (r *Reader) DescribeRequiredAction() string {
 	switch c := r.Card(); {
-	case c.Kind == Asking && r.Run.Lesson.Answers[c.Entry] == 0:
+	case c.Kind == QuestionCard && r.Run.Lesson.Answers[c.Entry] == 0:
 		return fmt.Sprintf(msgAnswerFirst, len(c.Entry.Answers))
-	case c.Kind == YourTurn:
+	case c.Kind == ExerciseCard:
 		return MsgYourTurn
 	}
 	return ""
 }
 
-// ToTry returns the search that must be run before leaving the current card, or nil.
-func (r *Reader) ToTry() *script.Entry {
-	if c := r.Card(); c.Kind == Trying && r.Run.Lesson.Trials[c.Entry] == "" {
+// PendingTrial returns the search that must be run before leaving the current card, or nil.
+func (r *Reader) PendingTrial() *script.Entry {
+	if c := r.Card(); c.Kind == TrialCard && r.Run.Lesson.Trials[c.Entry] == "" {
 		return c.Entry
 	}
 	return nil
 }
 
-// Onward advances to the next card that is not routine. It returns a message, such as why it
+// Advance advances to the next card that is not routine. It returns a message, such as why it
 // cannot, and whether the lesson is over.
-func (r *Reader) Onward() (msg string, over bool, err error) {
-	switch waits := r.Waits(); {
+func (r *Reader) Advance() (msg string, over bool, err error) {
+	switch waits := r.DescribeRequiredAction(); {
 	case waits != "":
 		return waits, false, nil
-	case r.ToTry() != nil:
+	case r.PendingTrial() != nil:
 		return msgTryFirst, false, nil
 	case r.once:
 		return "", true, nil
@@ -228,11 +228,11 @@ func (r *Reader) Onward() (msg string, over bool, err error) {
 // showNextCard shows the next card, playing the script until it yields one, and reports whether there
 // was one.
 func (r *Reader) showNextCard() bool {
-	next := r.At() + 1
-	for next >= len(r.Row()) && r.Run.NextUnrevealedMove() != nil {
+	next := r.CardIndex() + 1
+	for next >= len(r.Cards()) && r.Run.NextUnrevealedMove() != nil {
 		r.Run.FollowScript()
 	}
-	if next >= len(r.Row()) {
+	if next >= len(r.Cards()) {
 		return false
 	}
 	r.showCard(next)
@@ -254,9 +254,9 @@ func (r *Reader) Back() error {
 	}
 	c := r.Card()
 	switch x := &r.Run.Lesson.exercise; {
-	case c.Kind == YourTurn && c.Point != x.set.Start():
+	case c.Kind == ExerciseCard && c.Point != x.set.Start():
 		r.Run.Jump(r.Run.Lesson.decisionBehind(cmp.Or(r.Run.Lesson.exercise.unreachableSince(), c.Point)))
-		if r.Run.Time.Cursor() != x.set.Start() {
+		if r.Run.Timeline.Cursor() != x.set.Start() {
 			r.Run.Back()
 		}
 	case r.previousStop() >= 0:
@@ -275,29 +275,29 @@ func (r *Reader) Back() error {
 	return nil
 }
 
-// Order returns this student's display order of q's answers, as indexes into q.Answers.
-func (r *Reader) Order(q *script.Entry) []int { return narrate.Order(r.Seed, q) }
+// AnswerOrder returns this student's display order of q's answers, as indexes into q.Answers.
+func (r *Reader) AnswerOrder(q *script.Entry) []int { return narrate.ShuffleAnswers(r.Seed, q) }
 
 // Answer answers the current question with the answer displayed at place, counting from 1.
 func (r *Reader) Answer(place int) string {
 	c := r.Card()
-	if c.Kind != Asking || r.Run.Lesson.Answers[c.Entry] != 0 || place < 1 || place > len(c.Entry.Answers) {
+	if c.Kind != QuestionCard || r.Run.Lesson.Answers[c.Entry] != 0 || place < 1 || place > len(c.Entry.Answers) {
 		return ""
 	}
-	return r.Run.Lesson.Answer(r.Order(c.Entry)[place-1] + 1)
+	return r.Run.Lesson.Answer(r.AnswerOrder(c.Entry)[place-1] + 1)
 }
 
 // Choices returns the faults or, if faults is false, the other steps that the exercise offers.
 // Steps without effect are left out, and so are those that the picture hides.
 func (r *Reader) Choices(faults bool) []engine.Choice {
-	if r.Card().Kind != YourTurn || r.Run.Lesson.ExplainLostGoal() != "" {
+	if r.Card().Kind != ExerciseCard || r.Run.Lesson.ExplainLostGoal() != "" {
 		return nil
 	}
-	return r.choicesIn(r.Run.Time.Cursor().World, faults)
+	return r.choicesIn(r.Run.Timeline.Cursor().World, faults)
 }
 
 func (r *Reader) choicesIn(w *engine.World, faults bool) []engine.Choice {
-	menu := r.Run.Menu()
+	menu := r.Run.FaultModel()
 	menu.NoIdle = true
 	menu.Never = append(menu.Never[:len(menu.Never):len(menu.Never)], r.Run.Script.Head.Never...)
 	if !faults {
@@ -332,29 +332,29 @@ func isFault(c engine.Choice) bool {
 
 // Take takes a step in the exercise, and then the routine steps that follow from it.
 func (r *Reader) Take(c engine.Choice) string {
-	before := r.Run.Time.Cursor()
+	before := r.Run.Timeline.Cursor()
 	msg := r.Run.Take(c).Text
-	if r.Run.Time.Cursor() != before {
+	if r.Run.Timeline.Cursor() != before {
 		msg = r.Run.Lesson.takeRoutineSteps(msg)
 	}
-	r.Judge()
+	r.ShowCardIfSolved()
 	return msg
 }
 
-// Judge shows the Reached card if the last step solved the exercise.
-func (r *Reader) Judge() {
+// ShowCardIfSolved shows the SolvedCard if the last step solved the exercise.
+func (r *Reader) ShowCardIfSolved() {
 	if r.Run.Lesson.IsJustSolved() {
 		r.showCard(len(r.Run.Lesson.Cards()))
-		for i, c := range r.Row() {
-			if c.Kind == Reached {
+		for i, c := range r.Cards() {
+			if c.Kind == SolvedCard {
 				r.showCard(i)
 			}
 		}
 	}
 }
 
-// At returns the index of the current card in Row.
-func (r *Reader) At() int { return min(r.card, len(r.Row())-1) }
+// CardIndex returns the index of the current card in Cards.
+func (r *Reader) CardIndex() int { return min(r.card, len(r.Cards())-1) }
 
 // Story returns the Story of the current scene or counterexample.
 func (r *Reader) Story() *Story {
@@ -371,15 +371,15 @@ func (r *Reader) Story() *Story {
 	return *here
 }
 
-// Again restarts the exercise or, from the closing card, the lesson.
-func (r *Reader) Again() error {
+// Restart restarts the exercise or, from the closing card, the lesson.
+func (r *Reader) Restart() error {
 	x := &r.Run.Lesson.exercise
 	switch r.Card().Kind {
-	case YourTurn:
+	case ExerciseCard:
 		r.Run.Jump(x.set.Start())
-		r.showCard(len(r.Row()))
+		r.showCard(len(r.Cards()))
 		return nil
-	case Closing:
+	case RecapCard:
 		return r.resetScenes(0)
 	}
 	if err := r.resetScenes(r.Scene); err != nil {
@@ -391,15 +391,15 @@ func (r *Reader) Again() error {
 
 // HasBack reports whether Back has an effect.
 func (r *Reader) HasBack() bool {
-	return !r.once && (r.parent != nil || r.Scene > 0 || r.previousStop() >= 0 || (r.Card().Kind == YourTurn && r.Restarts()))
+	return !r.once && (r.parent != nil || r.Scene > 0 || r.previousStop() >= 0 || (r.Card().Kind == ExerciseCard && r.CanRestart()))
 }
 
-// Restarts reports whether the current card offers Again.
-func (r *Reader) Restarts() bool {
+// CanRestart reports whether the current card offers Restart.
+func (r *Reader) CanRestart() bool {
 	switch c := r.Card(); c.Kind {
-	case YourTurn:
+	case ExerciseCard:
 		return c.Point != r.Run.Lesson.exercise.set.Start()
-	case Reached, Closing:
+	case SolvedCard, RecapCard:
 		return r.parent == nil
 	}
 	return false
@@ -423,12 +423,12 @@ func (r *Reader) skipToEnd() {
 	for r.Run.NextUnrevealedMove() != nil {
 		r.Run.FollowScript()
 	}
-	r.markDoneBefore(len(r.Row()))
-	r.showCard(len(r.Row()))
+	r.markDoneBefore(len(r.Cards()))
+	r.showCard(len(r.Cards()))
 }
 
 // Finish closes all runs of the lesson and returns what could not be saved.
-func (r *Reader) Finish() []*Unkept {
+func (r *Reader) Finish() []*SaveError {
 	if r.parent != nil {
 		return r.parent.Finish()
 	}

@@ -29,21 +29,21 @@ func (s *student) advance() (over bool) {
 	s.Helper()
 	c := s.r.Card()
 	switch {
-	case c.Kind == session.Asking && s.r.Run.Lesson.Answers[c.Entry] == 0:
+	case c.Kind == session.QuestionCard && s.r.Run.Lesson.Answers[c.Entry] == 0:
 		s.checkBlocked("a question")
-		s.r.Answer(1 + slices.IndexFunc(s.r.Order(c.Entry), func(i int) bool { return !c.Entry.Answers[i].Right }))
-		s.r.Answer(1 + slices.IndexFunc(s.r.Order(c.Entry), func(i int) bool { return c.Entry.Answers[i].Right }))
-	case s.r.ToTry() != nil:
+		s.r.Answer(1 + slices.IndexFunc(s.r.AnswerOrder(c.Entry), func(i int) bool { return !c.Entry.Answers[i].Right }))
+		s.r.Answer(1 + slices.IndexFunc(s.r.AnswerOrder(c.Entry), func(i int) bool { return c.Entry.Answers[i].Right }))
+	case s.r.PendingTrial() != nil:
 		s.checkBlocked("a search")
 		s.r.Run.Lesson.Trials[c.Entry] = "tried"
-	case c.Kind == session.YourTurn:
+	case c.Kind == session.ExerciseCard:
 		s.checkBlocked("an exercise")
 		way := s.r.Run.Script.Head.Lesson.Solution
 		n := s.r.Run.Lesson.StepsTaken()
 		if n == len(way) {
 			s.Fatal("the exercise is not solved by its solution")
 		}
-		step, err := s.r.Run.Time.Cursor().World.Resolve(way[n])
+		step, err := s.r.Run.Timeline.Cursor().World.Resolve(way[n])
 		if err != nil {
 			s.Fatal(err)
 		}
@@ -54,7 +54,7 @@ func (s *student) advance() (over bool) {
 		return false
 	}
 	s.cards++
-	_, over, err := s.r.Onward()
+	_, over, err := s.r.Advance()
 	if err != nil {
 		s.Fatal(err)
 	}
@@ -66,7 +66,7 @@ func (s *student) checkBlocked(at string) {
 	s.Helper()
 	was := s.r.Card()
 	for range 10 {
-		if msg, over, _ := s.r.Onward(); msg == "" || over || s.r.Card() != was {
+		if msg, over, _ := s.r.Advance(); msg == "" || over || s.r.Card() != was {
 			s.Fatalf("Onward skipped %s (message %q)", at, msg)
 		}
 	}
@@ -83,14 +83,14 @@ func TestOnwardLeadsThroughLesson(t *testing.T) {
 			p := &student{T: t, r: r}
 			asked := map[*script.Entry]bool{}
 			for over := false; !over; over = p.advance() {
-				if c := r.Card(); c.Entry != nil && c.Kind == session.Asking {
+				if c := r.Card(); c.Entry != nil && c.Kind == session.QuestionCard {
 					asked[c.Entry] = true
 				}
 				if p.cards > 200 {
 					t.Fatal("the lesson has no end")
 				}
 			}
-			if last := r.Card(); last.Kind != session.Closing {
+			if last := r.Card(); last.Kind != session.RecapCard {
 				t.Errorf("last card = %+v, want the closing card", last)
 			}
 			for _, q := range l.Questions() {
@@ -112,10 +112,10 @@ func TestBackRevisitsTheSameCards(t *testing.T) {
 	seen := []string{}
 	at := func() string {
 		n, of := r.Progress()
-		return fmt.Sprint(n, " of ", of, " ", r.Card().Title, r.Card().Text, r.Card().Point.ID(), r.Run.Time.Cursor().ID())
+		return fmt.Sprint(n, " of ", of, " ", r.Card().Title, r.Card().Text, r.Card().Point.ID(), r.Run.Timeline.Cursor().ID())
 	}
-	for r.Card().Kind != session.YourTurn {
-		if i := r.At(); i == 0 || r.Row()[i-1].Kind != session.Trying { // that paragraph belongs to the counterexample
+	for r.Card().Kind != session.ExerciseCard {
+		if i := r.CardIndex(); i == 0 || r.Cards()[i-1].Kind != session.TrialCard { // that paragraph belongs to the counterexample
 			seen = append(seen, at())
 		}
 		p.advance()
@@ -127,7 +127,7 @@ func TestBackRevisitsTheSameCards(t *testing.T) {
 		if got := at(); got != seen[i] {
 			t.Fatalf("after Back, got\n%s\nwant\n%s", got, seen[i])
 		}
-		if r.Card().Kind == session.Trying && r.ToTry() == nil {
+		if r.Card().Kind == session.TrialCard && r.PendingTrial() == nil {
 			t.Error("after Back, the experiment has its verdict below the picture with the rule on")
 		}
 	}

@@ -95,7 +95,7 @@ type burst struct {
 
 func startBurst(t *testing.T, config string, seed uint64) *burst {
 	b := &burst{cluster: play(t, config, seed), random: rand.New(rand.NewPCG(seed, 19))}
-	b.Lesson.Hushed = true // some systems may lose data
+	b.Lesson.MutesViolations = true // some systems may lose data
 	sys := b.world().System()
 	b.decidesOnce = slices.Contains(decideOnce, sys.Protocol().Name)
 
@@ -207,7 +207,7 @@ func (b *burst) interruptTakeover() {
 
 	isSuccessor := func(n engine.NodeSpec) bool {
 		card, _ := b.world().Card(n.ID)
-		return n.ID != old && (outlook.Leads(b.world(), n.ID) || strings.Contains(card.State, "candidate"))
+		return n.ID != old && (outlook.ClaimsLeadership(b.world(), n.ID) || strings.Contains(card.State, "candidate"))
 	}
 	if b.await(600, func() bool { return slices.ContainsFunc(sys.Nodes(), isSuccessor) }) {
 		successor := sys.Nodes()[slices.IndexFunc(sys.Nodes(), isSuccessor)]

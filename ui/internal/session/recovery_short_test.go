@@ -32,9 +32,9 @@ func forEachWarmSystem(t *testing.T, test func(t *testing.T, s warmSystem)) {
 		t.Run(system.Name, func(t *testing.T) {
 			s := warmSystem{cluster: play(t, system.Name, 1)}
 			s.run(20)
-			start := s.Time.Cursor()
+			start := s.Timeline.Cursor()
 			s.run(cycleSeconds)
-			for p := s.Time.Cursor(); p != start; p = p.Parent {
+			for p := s.Timeline.Cursor(); p != start; p = p.Parent {
 				s.cycle = append(s.cycle, p)
 			}
 			slices.Reverse(s.cycle)
@@ -129,14 +129,14 @@ func TestCassandraRequestSurvivesEachLostMessage(t *testing.T) {
 	} {
 		for _, coordinator := range []string{"dev1", "dev2", "dev3"} {
 			c := play(t, "cassandra", 1)
-			c.Sim.Clients, c.Lesson.Hushed = false, true
+			c.Sim.Clients, c.Lesson.MutesViolations = false, true
 			c.do(strings.FieldsFunc(test.start, func(r rune) bool { return r == ';' })...)
 			c.do("call c2 " + test.request + " via " + coordinator)
-			start := c.Time.Cursor()
+			start := c.Timeline.Cursor()
 			c.run(20)
 
 			var steps []*timeline.Point
-			for p := c.Time.Cursor(); p != start; p = p.Parent {
+			for p := c.Timeline.Cursor(); p != start; p = p.Parent {
 				if p.Choice.From != "c2" && p.Choice.To != "c2" {
 					steps = append(steps, p)
 				}

@@ -126,7 +126,7 @@ func TestOnlyABlockedClusterHasACure(t *testing.T) {
 		c := play(t, row.config, 1)
 		c.do(row.faults...)
 		w := c.world()
-		got := [...]bool{outlook.DescribeAt(c.Time.Cursor()).Blocks, outlook.Summarize(w).IsBlocked, outlook.FindCure(w).Exists()}
+		got := [...]bool{outlook.DescribeAt(c.Timeline.Cursor()).Blocks, outlook.Summarize(w).IsBlocked, outlook.FindCure(w).Exists()}
 		if slices.Contains(got[:], !row.isBlocked) {
 			t.Errorf("%s, %v: blocked in the caption, the status and the hint = %v, want %v", row.config, row.faults, got, row.isBlocked)
 		}
@@ -167,7 +167,7 @@ func TestFollowerAboutToTimeOutIsNotBlocked(t *testing.T) {
 		b := startBurst(t, "multi-paxos timeout=60 resend=open announce=false nacks=false", seed)
 		b.injectFaults()
 		b.repair(true)
-		caption := outlook.DescribeAt(b.Time.Cursor()).Sentences.String()
+		caption := outlook.DescribeAt(b.Timeline.Cursor()).Sentences.String()
 		if strings.Contains(caption, "blocked") || strings.Contains(caption, "quorum again") || !strings.Contains(caption, "may come too late to prevent an election") {
 			t.Errorf("seed %d: got %q, want it to leave the outcome open", seed, caption)
 		}

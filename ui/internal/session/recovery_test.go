@@ -60,7 +60,7 @@ func (f freeCluster) start(t *testing.T, seed uint64, latency time.Duration) clu
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.Sim.Seed, s.Sim.Latency, s.Sim.Clients, s.Lesson.Hushed = seed, latency, true, true
+	s.Sim.Seed, s.Sim.Latency, s.Sim.Clients, s.Lesson.MutesViolations = seed, latency, true, true
 	s.HandToScheduler()
 	s.Begin()
 	return cluster{s, t}
@@ -83,11 +83,11 @@ var (
 // observe lets seconds pass, and returns what happens in them.
 func (c cluster) observe(seconds float64) activity {
 	c.t.Helper()
-	since, last := c.Time.Cursor().Step, c.world().History().Last()
+	since, last := c.Timeline.Cursor().Step, c.world().History().Last()
 	c.run(seconds)
 
 	a := activity{served: map[engine.NodeID]bool{}}
-	for p := c.Time.Cursor(); p.Step > since; p = p.Parent {
+	for p := c.Timeline.Cursor(); p.Step > since; p = p.Parent {
 		isAlarm := func(timer string) bool { return strings.HasPrefix(p.Choice.Kind, timer) }
 		if p.Choice.Verb == engine.FireTimer && slices.ContainsFunc(alarmTimers, isAlarm) && !c.isOutsider(p.Choice.From) {
 			a.alarms = append(a.alarms, p.Choice.Line())
@@ -191,7 +191,7 @@ func TestClusterRecoversFromEachOutage(t *testing.T) {
 		t.Run(f.name, func(t *testing.T) {
 			c := f.start(t, 2, sim.DefaultLatency)
 			c.run(20)
-			start := c.Time.Cursor()
+			start := c.Timeline.Cursor()
 			healthy := c.observe(60)
 			replicas := len(c.commitCounts())
 
@@ -220,7 +220,7 @@ func TestSystemRecoversFromRandomFaults(t *testing.T) {
 		for seed := range testenv.Pick[uint64](1, 3) {
 			t.Run(fmt.Sprintf("%s/%d", system.Name, seed), func(t *testing.T) {
 				c := play(t, system.Name, seed+1)
-				c.Lesson.Hushed = system.Name == "kafka" // it may lose what its last in-sync replica has not flushed
+				c.Lesson.MutesViolations = system.Name == "kafka" // it may lose what its last in-sync replica has not flushed
 				c.run(20)
 				healthy, replicas := c.observe(60), len(c.commitCounts())
 

@@ -32,7 +32,7 @@ func (s *Session) Requests() (requests []Request) {
 		return s.listExerciseRequests()
 	}
 
-	w := s.Time.Cursor().World
+	w := s.Timeline.Cursor().World
 	sys := w.System()
 	nodes := slices.Clone(sys.Nodes())
 	slices.SortStableFunc(nodes, func(a, b engine.NodeSpec) int { return clientRank(sys, a.ID) - clientRank(sys, b.ID) })
@@ -58,7 +58,7 @@ func (s *Session) Requests() (requests []Request) {
 
 // listExerciseRequests returns the first possible call of each client and operation in an exercise's menu.
 func (s *Session) listExerciseRequests() (requests []Request) {
-	w := s.Time.Cursor().World
+	w := s.Timeline.Cursor().World
 	for _, c := range w.Enabled(&s.Script.Head.Config.Menu, nil) {
 		isListed := slices.ContainsFunc(requests, func(r Request) bool { return r.Choice.From == c.From && r.Choice.Kind == c.Kind })
 		if c.Verb != engine.CallOp || isListed {
@@ -100,7 +100,7 @@ func findRefusal(w *engine.World, c engine.Choice) string {
 
 // Queued returns the user's calls that wait for their clients, oldest first.
 func (s *Session) Queued() (calls []engine.Choice) {
-	for _, q := range s.Inputs.Queued(s.Time) {
+	for _, q := range s.Inputs.Queued(s.Timeline) {
 		calls = append(calls, q.Choice)
 	}
 	return calls
@@ -115,14 +115,14 @@ func clientRank(sys *engine.System, node engine.NodeID) int {
 
 // isBusy reports whether a node waits for a response in simulated time.
 func (s *Session) isBusy(node engine.NodeID) bool {
-	w := s.Time.Cursor().World
+	w := s.Timeline.Cursor().World
 	return s.IsTimed() && w.Up(node) && w.History().Pending(node) != nil
 }
 
 // Request takes the call c. In simulated time, a client that is busy takes it as soon as its pending
 // operation ends. The error says why the call is not possible.
 func (s *Session) Request(c engine.Choice) (msg string, err error) {
-	w := s.Time.Cursor().World
+	w := s.Timeline.Cursor().World
 	c = w.Spell(c)                              // translate display names to node IDs
 	if err := w.System().Knows(c); err != nil { // there is no such node or operation
 		return "", err
@@ -153,13 +153,13 @@ func (s *Session) queueRequest(call engine.Choice) (msg string, err error) {
 	s.addInputs(false, s.withLatencyKey(queueLine(call)))
 	s.refresh()
 
-	clientName := s.Time.Cursor().World.Protocol().NodeName(call.From)
+	clientName := s.Timeline.Cursor().World.Protocol().NodeName(call.From)
 	return fmt.Sprintf(format, clientName), nil
 }
 
 // checkQueued returns an error if a client would refuse a call even if it were idle.
 func (s *Session) checkQueued(call engine.Choice) error {
-	w := s.Time.Cursor().World
+	w := s.Timeline.Cursor().World
 	if err := w.System().Knows(call); err != nil { // the call may come from another cluster
 		return err
 	}
@@ -176,21 +176,21 @@ func queueLine(call engine.Choice) script.Entry {
 
 // dueRequest returns the oldest queued call that its client can make now, or false if there is none.
 func (s *Session) dueRequest() (engine.Choice, bool) {
-	return timeline.FirstDue(s.Queued(), s.Time.Cursor().World)
+	return timeline.FirstDue(s.Queued(), s.Timeline.Cursor().World)
 }
 
 // issueQueued issues every queued call whose client has become idle. It returns only the first problem for display: a
 // violation, or why an idle client refuses a call. The next step gives such a call up.
 func (s *Session) issueQueued() (msg string) {
 	for call, isDue := s.dueRequest(); isDue; call, isDue = s.dueRequest() {
-		before := s.Time.Cursor()
+		before := s.Timeline.Cursor()
 		msg = cmp.Or(msg, s.Take(call).Text)
-		if s.Time.Cursor() == before {
+		if s.Timeline.Cursor() == before {
 			return msg
 		}
 	}
 
-	w := s.Time.Cursor().World
+	w := s.Timeline.Cursor().World
 	for _, call := range s.Queued() {
 		if _, err := w.Due(call); err != nil {
 			msg = cmp.Or(msg, err.Error())

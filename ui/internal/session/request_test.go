@@ -14,7 +14,7 @@ func TestExerciseOffersOnlyRequestsThatItAllows(t *testing.T) {
 		s := beginSession(t, exercise.Script)
 		s.PlayTo("begin")
 
-		allowed := s.Time.Cursor().World.Enabled(&exercise.Script.Head.Config.Menu, nil)
+		allowed := s.Timeline.Cursor().World.Enabled(&exercise.Script.Head.Config.Menu, nil)
 		for _, r := range s.Requests() {
 			offered++
 			if !slices.Contains(allowed, r.Choice) {

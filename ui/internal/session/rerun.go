@@ -14,10 +14,10 @@ import (
 // repeatExperiment repeats the steps of old's line after the variant's departure, with their marks and the user's notes.
 // The cursor ends at the counterpart of old's, or at an earlier violation in a running cluster.
 func (s *Session) repeatExperiment(v *Variant, old *Session) {
-	cursor := s.Time.Cursor()
+	cursor := s.Timeline.Cursor()
 	s.Inquiry.followScriptTo(v.translation.stepsAfter[v.departure.Step])
 
-	start, line := s.Time.Cursor(), old.Time.Line()[v.departure.Step:]
+	start, line := s.Timeline.Cursor(), old.Timeline.Line()[v.departure.Step:]
 	rerun := old.Inputs.NewRerun(old.Sim, line, s.Sim.Fork(start))
 	rerun.FollowWhatIf(recfile.WhatIfOf(s.restOfScript()), v.translation.stepsFrom(v.departure.Step))
 
@@ -25,16 +25,16 @@ func (s *Session) repeatExperiment(v *Variant, old *Session) {
 	for _, p := range line[1:] {
 		s.repeatStep(rerun, old, p)
 		s.annotateCursor(p.Name, notes[p])
-		if p.Step <= old.Time.Cursor().Step {
-			cursor = s.Time.Cursor()
+		if p.Step <= old.Timeline.Cursor().Step {
+			cursor = s.Timeline.Cursor()
 		}
 	}
 
 	end := old.lineEnd()
 	s.repeatInputs(rerun, old, end, old.Inputs.PendingAt(end))
-	v.Lost += rerun.Impossible
+	v.LostChoices += rerun.Impossible
 
-	if old.Time.Cursor() != end {
+	if old.Timeline.Cursor() != end {
 		s.Seek(cursor.Step)
 	}
 	s.rewindToViolationAfter(start)
@@ -56,13 +56,13 @@ func (s *Session) repeatStep(rerun *whatif.Rerun, old *Session, p *timeline.Poin
 			s.keepRestOfScript(step.Choice)
 		}
 		if step.Timing.Timed() {
-			s.Time.EnableEviction() // a run in simulated time can be long
+			s.Timeline.EnableEviction() // a run in simulated time can be long
 		}
 		s.takeStep(step.Choice, step.Timing, step.Author)
 	}
 
 	// A queued call that was impossible here, or went to another leader, must not be made later.
-	if queue := s.Inputs.Queued(s.Time); len(queue) > len(old.Inputs.QueuedAfter(p)) {
+	if queue := s.Inputs.Queued(s.Timeline); len(queue) > len(old.Inputs.QueuedAfter(p)) {
 		s.addInputs(false, dequeue(queue, p.Choice)...)
 	}
 }
@@ -78,7 +78,7 @@ func (s *Session) repeatInputs(rerun *whatif.Rerun, old *Session, at *timeline.P
 		s.HandToScheduler()
 	}
 	if inputs.LatencyKey != "" {
-		s.Inputs.SetLatencyKey(s.Time.Cursor(), inputs.LatencyKey)
+		s.Inputs.SetLatencyKey(s.Timeline.Cursor(), inputs.LatencyKey)
 	}
 
 	for _, e := range inputs.Lines {
@@ -105,7 +105,7 @@ func (s *Session) repeatInputs(rerun *whatif.Rerun, old *Session, at *timeline.P
 
 // annotateCursor gives the cursor a name, unless that is empty, and notes.
 func (s *Session) annotateCursor(name string, notes []script.Entry) {
-	if name != "" && s.Time.Mark(name) == nil {
+	if name != "" && s.Timeline.Mark(name) == nil {
 		s.History.AddEntry(&script.Entry{Kind: script.Mark, Text: name})
 	}
 	for i := range notes {
@@ -116,11 +116,11 @@ func (s *Session) annotateCursor(name string, notes []script.Entry) {
 // rewindToViolationAfter moves the cursor back to the first violation after start at which a running cluster would
 // have paused. It reports whether there is one.
 func (s *Session) rewindToViolationAfter(start *timeline.Point) bool {
-	steps := s.Time.Line()[start.Step+1 : max(start.Step, s.Time.Cursor().Step)+1]
+	steps := s.Timeline.Line()[start.Step+1 : max(start.Step, s.Timeline.Cursor().Step)+1]
 	i := slices.IndexFunc(steps, func(p *timeline.Point) bool {
 		return p.Timing.Timed() && !s.Inputs.IsWhatIf(p) && s.DescribeViolation(p) != ""
 	})
-	if i >= 0 && steps[i] != s.Time.Cursor() {
+	if i >= 0 && steps[i] != s.Timeline.Cursor() {
 		s.Seek(steps[i].Step)
 	}
 	return i >= 0

@@ -45,10 +45,10 @@ func TestRecordingOfRetitledScenarioResumes(t *testing.T) {
 		}
 
 		s := beginRecorded(t, source, c.name)
-		s.Journal.Continue(recording)
+		s.Journal.RestoreRecording(recording)
 		if c.end > 0 {
 			s = resumeSession(t, s, c.name) // the new recording keeps the former title
-			if got := s.Time.Cursor().Step; got != 5 || s.LastStep() != c.end {
+			if got := s.Timeline.Cursor().Step; got != 5 || s.LastStep() != c.end {
 				t.Errorf("%s: resumed at step %d of %d, want 5 of %d", c.file, got, s.LastStep(), c.end)
 			}
 		}
@@ -73,8 +73,8 @@ func TestUsersFileWithTheNameOfAScenarioIsNotThatScenario(t *testing.T) {
 
 func TestRecordingOfRetitledLessonResumes(t *testing.T) {
 	recording := readRetitled(t, "2027-01-01/20270101-155807.315-L04-highest-vote", "A former title")
-	r, msg, ok := Rejoin(recording, userdata.Place{}, func(p presets.Preset) (*Session, error) { return beginRecorded(t, p.Script, p.Name), nil })
-	if !ok || msg != "" || !strings.HasPrefix(r.Lesson.Scenes[0].Name, "L04") || r.Run.Time.Cursor().Step == 0 {
+	r, msg, ok := ReopenFromRecording(recording, userdata.Place{}, func(p presets.Preset) (*Session, error) { return beginRecorded(t, p.Script, p.Name), nil })
+	if !ok || msg != "" || !strings.HasPrefix(r.Lesson.Scenes[0].Name, "L04") || r.Run.Timeline.Cursor().Step == 0 {
 		t.Errorf("got %v, %q, want the student's place in lesson 4", ok, msg)
 	}
 }

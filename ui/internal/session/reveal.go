@@ -33,7 +33,7 @@ func (s scriptObserver) RevealMove(v *rundoc.Visit) {
 		if len(v.Inputs) > 0 || len(s.Inputs.PendingAt(from).Lines) > 0 {
 			s.Inputs.SetInputs(s.Sim, from, v.Inputs, false)
 		}
-		s.Inputs.NotePlayed(v.At, authors[v.Author], e.Author != 0)
+		s.Inputs.RecordPlayedStep(v.At, authors[v.Author], e.Author != 0)
 		if v.Author == script.You {
 			s.Inputs.DiscardPendingAfter(from)
 		}
@@ -57,13 +57,13 @@ func (s scriptObserver) RevealEntry(v *rundoc.Visit, ev script.Event) {
 
 	switch e := ev.Entry; {
 	case e.Kind == script.Show: // it reveals a pane, once any open question has been answered
-		s.Lesson.revealedAfter[e.Text] = narrate.Question(textBefore(v, e), s.Lesson.Answers)
+		s.Lesson.revealedAfter[e.Text] = narrate.FindOpenQuestion(textBefore(v, e), s.Lesson.Answers)
 	case e.Kind == script.Ask:
 		s.Lesson.questions = append(s.Lesson.questions, e)
 	case e.Kind == script.Unlock:
 		script.ApplyUnlock(&s.menu, e)
 	case e.Kind == script.Mark:
-		_ = s.Time.Mark(e.Text) // the event has any error
+		_ = s.Timeline.Mark(e.Text) // the event has any error
 		if e.Text == s.Script.Head.Lesson.Begins {
 			s.Lesson.exercise.set = s.Lesson.exercise.planned
 		}
@@ -117,7 +117,7 @@ func (s *Session) adoptSettingsOf(e *script.Entry, at *timeline.Point) {
 		s.Sim.Adopt(timing)
 	}
 	if timing.Keyed != at.Timing.Keyed && timing.Keyed != "" {
-		conditions := sim.ParseConditions(timing.Keyed, s.Time.Start().State().System())
+		conditions := sim.ParseConditions(timing.Keyed, s.Timeline.Start().State().System())
 		s.Sim.Clients, s.Sim.Loss = conditions.Clients, conditions.Loss
 	}
 }

@@ -37,8 +37,8 @@ func (s *Session) NextUnrevealedMove() *script.Entry {
 	return s.History.Doc().Visits()[s.furthest.ID+1].Move.Entry
 }
 
-// Furthest returns the point of the last of the script's visits that has been revealed.
-func (s *Session) Furthest() *timeline.Point { return s.furthest.At }
+// LastRevealedPoint returns the point of the last of the script's visits that has been revealed.
+func (s *Session) LastRevealedPoint() *timeline.Point { return s.furthest.At }
 
 // goToVisit moves the cursor to one of the script's visits, even if no tour shows it.
 func (s *Session) goToVisit(id int) {
@@ -111,7 +111,7 @@ func (s *Session) findVisit(name string) *rundoc.Visit {
 		}
 
 		names.Add(v.At)
-		isPast := v.ID < s.furthest.ID && s.Time.Cursor() == s.Furthest()
+		isPast := v.ID < s.furthest.ID && s.Timeline.Cursor() == s.LastRevealedPoint()
 		hasNumber := strconv.Itoa(v.At.Step) == name && !d.IsCut(v.At)
 		hasMark := slices.ContainsFunc(v.After, func(ev script.Event) bool { return ev.Entry.Kind == script.Mark && ev.Entry.Text == name })
 		if (hasNumber && !(isPast && s.NextUnrevealedMove() != nil)) || hasMark || names.NameOf(v.At) == name {
@@ -124,7 +124,7 @@ func (s *Session) findVisit(name string) *rundoc.Visit {
 // goToSavedPosition reveals the whole script, and moves the cursor to where its file was left.
 func (s *Session) goToSavedPosition() {
 	opened := s.History.Opened()
-	last, saved := opened.Visits()[len(opened.Visits())-1], opened.Saved()
+	last, saved := opened.Visits()[len(opened.Visits())-1], opened.SavedPosition()
 	s.History.Reveal(last.ID)
 
 	if t := s.History.Tour(s.untrimmedView()); t.HasVisit(last) || (!opened.IsRecording() && last.At == saved.At) {
@@ -135,8 +135,8 @@ func (s *Session) goToSavedPosition() {
 	}
 
 	// The later steps were taken without the inputs that are pending here, or have been undone.
-	if len(recfile.WithoutKind(saved.Pending, script.WhatIf)) > 0 || (last.Move.Entry != nil && last.Move.Entry.Hides == script.Undone && s.Time.Next() == nil) {
-		s.History.EndLine()
+	if len(recfile.WithoutKind(saved.Pending, script.WhatIf)) > 0 || (last.Move.Entry != nil && last.Move.Entry.Hides == script.Undone && s.Timeline.Next() == nil) {
+		s.History.TruncateLine()
 	}
 }
 
@@ -155,7 +155,7 @@ func (s *Session) scriptedChoice() (engine.Choice, bool) {
 
 // scriptedStep returns the point to which the script steps from the cursor, even if the current line is another, or nil.
 func (s *Session) scriptedStep() *timeline.Point {
-	at, line := s.Time.Cursor(), s.History.Line()
+	at, line := s.Timeline.Cursor(), s.History.Line()
 	if !s.IsScripted(at) || s.leavesScriptAt(at) {
 		return nil
 	}
@@ -171,7 +171,7 @@ func (s *Session) scriptedStep() *timeline.Point {
 // IsScriptNext reports whether a step forward shows a move of the script that the timeline does not lead to: one that has not
 // been seen, or a jump.
 func (s *Session) IsScriptNext() bool {
-	if s.leavesScriptAt(s.Time.Cursor()) {
+	if s.leavesScriptAt(s.Timeline.Cursor()) {
 		return false
 	}
 	next, ok := s.History.Next()
@@ -181,7 +181,7 @@ func (s *Session) IsScriptNext() bool {
 // RewindsNext reports whether a step forward jumps to another ending.
 func (s *Session) RewindsNext() bool {
 	next, _ := s.History.Next()
-	return next.IsJump() && !s.leavesScriptAt(s.Time.Cursor())
+	return next.IsJump() && !s.leavesScriptAt(s.Timeline.Cursor())
 }
 
 // isAtFailure reports whether the script's next move is one that cannot be played.
@@ -208,12 +208,12 @@ func (s *Session) isLessonOrExercise() bool {
 
 // HasLeftScript reports whether the cursor has left a script that is not finished.
 func (s *Session) HasLeftScript() bool {
-	return !s.IsScripted(s.Time.Cursor()) && (s.NextUnrevealedMove() != nil || s.History.HasLeftFile())
+	return !s.IsScripted(s.Timeline.Cursor()) && (s.NextUnrevealedMove() != nil || s.History.HasLeftFile())
 }
 
 // LastScriptedUpToCursor returns the last scripted point on the way to the cursor, which may be the cursor itself.
 func (s *Session) LastScriptedUpToCursor() *timeline.Point {
-	p := s.Time.Cursor()
+	p := s.Timeline.Cursor()
 	for p.Parent != nil && !s.IsScripted(p) {
 		p = p.Parent
 	}
@@ -223,34 +223,34 @@ func (s *Session) LastScriptedUpToCursor() *timeline.Point {
 // CanReturnToScript reports whether the user is somewhere other than where the script wants them, so that a front end should
 // offer to return there with [Session.ReturnToScript].
 func (s *Session) CanReturnToScript() bool {
-	isInSandbox := s.Free
+	isInSandbox := s.InSandbox
 	hasLeftScript := s.HasLeftScript() || s.isOwnWhatIf() // by taking another step, or by injecting a fault
 	isInDemonstration := s.Lesson.exercise.inDemo         // on a step that the lesson has shown, rather than in the exercise
 	return isInSandbox || hasLeftScript || isInDemonstration
 }
 
-// ReturnToScript leaves the sandbox (s.Free) and returns to where the user has left the script. A student, or a user
+// ReturnToScript leaves the sandbox (s.InSandbox) and returns to where the user has left the script. A student, or a user
 // who has only gone back, returns to where the script has got to. It returns a confirmation, or "" if the user had not left the script.
 func (s *Session) ReturnToScript() string {
-	wasOffScript, end := s.Free || s.HasLeftScript() || s.isOwnWhatIf(), s.History.LineEnd()
+	wasOffScript, end := s.InSandbox || s.HasLeftScript() || s.isOwnWhatIf(), s.History.LineEnd()
 
 	// A message that the user has just delayed, here or at the destination, would keep the run off the script.
-	s.returnToScriptAt(s.Time.Cursor())
+	s.returnToScriptAt(s.Timeline.Cursor())
 	if s.History.Doc().HasTask() {
 		s.goToVisit(s.furthest.ID)
 	}
-	for !s.History.Rejoin() {
-		s.History.Seek(s.Time.Cursor().Step - 1)
+	for !s.History.RejoinFileLine() {
+		s.History.Seek(s.Timeline.Cursor().Step - 1)
 	}
-	if !wasOffScript && s.furthest.At.On(s.Time.Line()) {
+	if !wasOffScript && s.furthest.At.On(s.Timeline.Line()) {
 		s.History.Seek(s.furthest.At.Step)
 	}
-	s.returnToScriptAt(s.Time.Cursor())
+	s.returnToScriptAt(s.Timeline.Cursor())
 
-	s.Free = false
+	s.InSandbox = false
 	if _, goesOn := s.History.Next(); goesOn {
 		s.Inputs.RunsOnFrom = nil // the script has more steps, so cancel any switch to simulated time
-	} else if at := s.Time.Cursor(); at.LeadsTo(end) && !s.History.Doc().IsWhatIf(end) { // the user's steps go on from its end
+	} else if at := s.Timeline.Cursor(); at.LeadsTo(end) && !s.History.Doc().IsWhatIf(end) { // the user's steps go on from its end
 		s.History.GoTo(end)
 		s.History.Seek(at.Step)
 	}
@@ -265,10 +265,10 @@ func (s *Session) ReturnToScript() string {
 // ToggleSandbox turns on the sandbox, in which every legal choice is offered. If it is already on,
 // Sandbox acts like ReturnToScript.
 func (s *Session) ToggleSandbox() string {
-	if s.Free {
+	if s.InSandbox {
 		return s.ReturnToScript()
 	}
-	s.Free = true
+	s.InSandbox = true
 	s.refresh()
 	return MsgFreePlay
 }

@@ -15,21 +15,21 @@ import (
 // Session is an interactive run: a script that the user follows or leaves, and the tree of all
 // steps taken. Front ends query it for the state at the cursor.
 type Session struct {
-	Script  *script.Script
-	History *rundoc.Editor     // what has happened, and the cursor
-	Time    *timeline.Timeline // the steps that have been shown; only History moves its cursor
-	Sim     *sim.Sim           // the scheduler: its settings, and the positions of messages and timers; see IsTimed
-	Inputs  *whatif.Account    // who has caused each step, and what is still to come
-	Moments *moments.Index     // the key moments of all branches
+	Script   *script.Script
+	History  *rundoc.Editor     // what has happened, and the cursor
+	Timeline *timeline.Timeline // the steps that have been shown; only History moves its cursor
+	Sim      *sim.Sim           // the scheduler: its settings, and the positions of messages and timers; see IsTimed
+	Inputs   *whatif.InputLog   // who has caused each step, and what is still to come
+	Moments  *moments.Index     // the key moments of all branches
 
 	Journal *Journal
 	Lesson  *Lesson
 	Inquiry *Inquiry
 
-	Turn   int  // incremented whenever the view may have changed
-	Free   bool // the sandbox is on: every legal choice is offered
-	Replay bool // following the script does not create a recording file
-	Viewed bool // the script is a recording that the user looks at without an audience; see Ending
+	ViewVersion        int  // incremented whenever the view may have changed
+	InSandbox          bool // the sandbox is on: every legal choice is offered
+	Replay             bool // following the script does not create a recording file
+	IsViewingRecording bool // the script is a recording that the user looks at without an audience; see Ending
 
 	furthest    *rundoc.Visit // the last of the script's visits that has been revealed
 	lastTold    int           // the ID of the last one that has anything to show
@@ -65,7 +65,7 @@ func newSession(s *script.Script, w *engine.World) *Session {
 
 	session := &Session{
 		Script:      player.Script(),
-		Time:        t,
+		Timeline:    t,
 		Inputs:      whatif.NewAccount(t.Start()),
 		Moments:     moments.NewIndex(),
 		furthest:    doc.Visits()[0],
@@ -108,17 +108,17 @@ func (s *Session) refresh() {
 	s.Lesson.updateDelays() // they depend on the state of the challenge
 	s.instructScheduler()
 
-	if query := s.Inquiry.Query; query != nil && query.at != s.Time.Cursor() {
+	if query := s.Inquiry.Query; query != nil && query.at != s.Timeline.Cursor() {
 		s.Inquiry.CancelSearch() // the model checker was asked about a point that the user has left
 	}
 	s.Inquiry.debug.Update()
 }
 
 // markViewChanged tells front ends to redraw. They watch the counter s.Turn.
-func (s *Session) markViewChanged() { s.Turn++ }
+func (s *Session) markViewChanged() { s.ViewVersion++ }
 
 // Finish closes the recording at the cursor and returns what could not be saved.
-func (s *Session) Finish() (unkept []*Unkept) {
+func (s *Session) Finish() (unkept []*SaveError) {
 	s.Lesson.exercise.cancel()
 
 	s.History.LogCursor()
@@ -126,8 +126,8 @@ func (s *Session) Finish() (unkept []*Unkept) {
 		unkept = append(unkept, u)
 	}
 	s.Lesson.Progress.flush()
-	if s.Lesson.Progress.Wrong != nil {
-		unkept = append(unkept, &Unkept{What: "your course progress", Why: s.Lesson.Progress.Wrong, Whole: true})
+	if s.Lesson.Progress.WriteErr != nil {
+		unkept = append(unkept, &SaveError{What: "your course progress", Why: s.Lesson.Progress.WriteErr, IsComplete: true})
 		s.Lesson.Progress = Progress{}
 	}
 	return unkept

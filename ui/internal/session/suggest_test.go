@@ -14,7 +14,7 @@ import (
 func TestTwoSuggestedPutsDifferInValueAndCoordinator(t *testing.T) {
 	for seed := range testenv.Pick[uint64](1, 6) {
 		for steps := 0; steps < 40; steps += 3 {
-			s, err := session.Play("quorum", "", seed+1, presets.Protocols())
+			s, err := session.OpenFreePlay("quorum", "", seed+1, presets.Protocols())
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -38,14 +38,14 @@ func TestTwoSuggestedPutsDifferInValueAndCoordinator(t *testing.T) {
 }
 
 func TestTypedValuesAreNotTakenForNodes(t *testing.T) {
-	s, err := session.Play("quorum", "", 1, presets.Protocols())
+	s, err := session.OpenFreePlay("quorum", "", 1, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
 	if _, problem := s.Execute("call c2 put B A via C"); problem != "" {
 		t.Fatal(problem)
 	}
-	if got := strings.Join(s.Time.Cursor().World.History().Pending("c2").Args, " "); got != "B A via dev3" {
+	if got := strings.Join(s.Timeline.Cursor().World.History().Pending("c2").Args, " "); got != "B A via dev3" {
 		t.Errorf("got the arguments %q, want B A via dev3", got)
 	}
 }

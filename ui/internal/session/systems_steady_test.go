@@ -24,10 +24,10 @@ func TestSteadyFileSystemRestsWhileIdle(t *testing.T) {
 	c := quiet(t, "hdfs")
 	c.do("call c1 append tea")
 	c.run(10)
-	before := c.Time.Cursor().Step
+	before := c.Timeline.Cursor().Step
 	c.run(60)
-	if c.Time.Cursor().Step != before {
-		t.Errorf("got %d steps in an idle minute, want none", c.Time.Cursor().Step-before)
+	if c.Timeline.Cursor().Step != before {
+		t.Errorf("got %d steps in an idle minute, want none", c.Timeline.Cursor().Step-before)
 	}
 }
 
@@ -54,7 +54,7 @@ func TestPipelineDropsOnlyTheDatanodeBehindABrokenLink(t *testing.T) {
 		c := play(t, test.config, 4)
 		c.run(10)
 		c.do("cut " + test.cut)
-		if got := outlook.DescribeAt(c.Time.Cursor()).Text; !strings.Contains(got, test.caption) {
+		if got := outlook.DescribeAt(c.Timeline.Cursor()).Text; !strings.Contains(got, test.caption) {
 			t.Errorf("%s, cut %s: got the caption %q, want %q in it", test.config, test.cut, got, test.caption)
 		}
 		c.run(30)
@@ -102,8 +102,8 @@ func TestReadAfterARecognisedResendIsNotStale(t *testing.T) {
 		c.do("call " + call)
 	}
 	c.run(10)
-	if log := c.listRecords("R1"); !slices.Equal(log, []string{"tea", "fig"}) || narrate.Violations(c.Time.Cursor()) != nil {
-		t.Errorf("got the log %v and the violations %v, want tea, fig and none", log, narrate.Violations(c.Time.Cursor()))
+	if log := c.listRecords("R1"); !slices.Equal(log, []string{"tea", "fig"}) || narrate.Violations(c.Timeline.Cursor()) != nil {
+		t.Errorf("got the log %v and the violations %v, want tea, fig and none", log, narrate.Violations(c.Timeline.Cursor()))
 	}
 }
 

@@ -69,7 +69,7 @@ func TestFaultCaptionSaysWhatEachSideCanDo(t *testing.T) {
 	} {
 		c := quiet(t, test.config)
 		c.do(strings.Split(test.steps, ";")...)
-		if got := outlook.DescribeAt(c.Time.Cursor()).Text; !strings.Contains(got, test.want) {
+		if got := outlook.DescribeAt(c.Timeline.Cursor()).Text; !strings.Contains(got, test.want) {
 			t.Errorf("%s, %s: got %q, want %q", test.config, test.steps, got, test.want)
 		}
 	}

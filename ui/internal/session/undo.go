@@ -21,7 +21,9 @@ const (
 
 // LastIntervention returns the user's last fault, repair or request on the way to the cursor. After a crash and a
 // restart, for example, it returns the restart.
-func (s *Session) LastIntervention() whatif.Intervention { return s.Inputs.Last(s.Time) }
+func (s *Session) LastIntervention() whatif.Intervention {
+	return s.Inputs.LastIntervention(s.Timeline)
+}
 
 // Undo takes back the user's last intervention, and returns a message that describes it. There are three kinds: a
 // delayed message, a step such as a crash or a request, and a request that is still queued. The cursor returns to the
@@ -34,7 +36,7 @@ func (s *Session) Undo() string {
 	}
 	s.revealRecording()
 	if last.IsDelay() && last.StepAfterDelay == nil {
-		s.playAhead(s.Time.Cursor().Step + 1)
+		s.playAhead(s.Timeline.Cursor().Step + 1)
 	}
 	if revealed := s.LastIntervention(); !last.IsDelay() || revealed.Delay == last.Delay { // the next step may have that delay
 		last = revealed
@@ -54,7 +56,7 @@ func (s *Session) Undo() string {
 		isBackOnScript = s.undoStep(last.Point)
 	default: // a request that still waits for its busy client
 		queued := s.Queued()
-		description = whatif.Describe(s.Time.Cursor().World, queued[len(queued)-1])
+		description = whatif.Describe(s.Timeline.Cursor().World, queued[len(queued)-1])
 		s.undoQueuedRequest()
 	}
 
@@ -72,7 +74,7 @@ func (s *Session) Undo() string {
 
 // undoQueuedRequest takes back the last request that waits at the cursor, and the user's later steps, which were taken with it.
 func (s *Session) undoQueuedRequest() {
-	if next := s.Time.Next(); next != nil && !s.IsScripted(next) {
+	if next := s.Timeline.Next(); next != nil && !s.IsScripted(next) {
 		lines := s.inputsAtCursor()
 		s.rewindBefore(next)
 		s.setInputs(next.Parent, lines, false)
@@ -84,7 +86,7 @@ func (s *Session) undoQueuedRequest() {
 // first of those steps, or nil if there is none. It reports whether the run follows the script again.
 func (s *Session) undoDelay(stepAfter *timeline.Point) bool {
 	// A delay is not a step. It is stored at the cursor until the next step is taken, and from then on with that step.
-	lines := s.Inputs.PendingAt(s.Time.Cursor()).Lines
+	lines := s.Inputs.PendingAt(s.Timeline.Cursor()).Lines
 	if stepAfter != nil {
 		lines = s.Inputs.PendingBefore(stepAfter).Lines
 		if s.rewindBefore(stepAfter) {
@@ -154,7 +156,7 @@ func (s *Session) rewindBefore(first *timeline.Point) (wasRepeated bool) {
 // is the first step taken back, or nil if the undo took back only a delay. wasInFile is set if the open file has what
 // was undone, as a reopened recording does.
 func (s *Session) resumeAfterUndo(remaining []script.Entry, undone *timeline.Point, wasInFile bool) (isBackOnScript bool) {
-	at := s.Time.Cursor()
+	at := s.Timeline.Cursor()
 	remaining = slices.Clone(remaining)
 	if s.Inputs.HasFaultInWhatIf(at) { // it makes its script's delays again, with the step that they precede
 		remaining = slices.DeleteFunc(remaining, func(e script.Entry) bool { return !recfile.IsByUser(e) })
@@ -201,16 +203,16 @@ func (s *Session) needsSchedulerAfterUndo(undone *timeline.Point) bool {
 }
 
 func (s *Session) lineEnd() *timeline.Point {
-	line := s.Time.Line()
+	line := s.Timeline.Line()
 	return line[len(line)-1]
 }
 
 // rejoinScript makes the run follow the script again after an undo, and reports whether it could. It cannot if the
 // script ends at the cursor, or if the user has left it here for simulated time.
 func (s *Session) rejoinScript() bool {
-	if s.simulationStartsAtCursor() || !s.History.Rejoin() || !s.HasNextStop() {
+	if s.simulationStartsAtCursor() || !s.History.RejoinFileLine() || !s.HasNextStop() {
 		return false
 	}
-	s.Free = false
+	s.InSandbox = false
 	return true
 }

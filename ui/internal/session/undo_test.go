@@ -12,12 +12,12 @@ import (
 func (c cluster) wantUndoable(noun string) {
 	c.t.Helper()
 	if got := c.LastIntervention().Noun; got != noun {
-		c.t.Fatalf("last intervention at step %d = %q, want %q", c.Time.Cursor().Step, got, noun)
+		c.t.Fatalf("last intervention at step %d = %q, want %q", c.Timeline.Cursor().Step, got, noun)
 	}
 }
 
 func (c cluster) forwardTo(step int) {
-	for range step - c.Time.Cursor().Step {
+	for range step - c.Timeline.Cursor().Step {
 		c.Forward()
 	}
 }
@@ -41,7 +41,7 @@ func TestUndoLeadsToTheUndisturbedRun(t *testing.T) {
 		if got, want := c.world().Fingerprint(), plain.world().Fingerprint(); got != want {
 			t.Errorf("%s: state after undoing all faults = %v, want %v", config, got, want)
 		}
-		c.GoToBranch(c.Time.Branches()[0])
+		c.GoToBranch(c.Timeline.Branches()[0])
 		c.wantUndoable("restart")
 	}
 }
@@ -50,9 +50,9 @@ func TestUndoAfterRewindLeavesOneRun(t *testing.T) {
 	for config, node := range map[string]string{"paxos": "A1", "quorum versions=lww": "dev1", "raft": "S1"} {
 		c := play(t, config, 3)
 		for _, faultAt := range []int{9, 4, 12} {
-			c.forwardTo(c.Time.Cursor().Step + 5)
+			c.forwardTo(c.Timeline.Cursor().Step + 5)
 			c.forwardTo(14)
-			end := c.Time.Cursor()
+			end := c.Timeline.Cursor()
 
 			c.Seek(faultAt)
 			if faultAt != 4 {
@@ -64,7 +64,7 @@ func TestUndoAfterRewindLeavesOneRun(t *testing.T) {
 			c.Undo()
 
 			c.forwardTo(end.Step)
-			if got := c.Time.Cursor(); got != end {
+			if got := c.Timeline.Cursor(); got != end {
 				t.Errorf("%s, fault after step %d: got to %s, want %s", config, faultAt, got.ID(), end.ID())
 			}
 		}
@@ -82,8 +82,8 @@ func TestUndoReturnsToTheScriptAndSparesItsFaults(t *testing.T) {
 		c.run(2)
 		c.Undo()
 		c.forwardTo(p.Script.Choices())
-		if c.CanReturnToScript() || c.Time.Cursor() != c.Furthest() || c.count(0, "crash") == 0 {
-			t.Fatalf("the run ends at %s, want the end of the script with its crash", c.Time.Cursor().ID())
+		if c.CanReturnToScript() || c.Timeline.Cursor() != c.LastRevealedPoint() || c.count(0, "crash") == 0 {
+			t.Fatalf("the run ends at %s, want the end of the script with its crash", c.Timeline.Cursor().ID())
 		}
 		c.wantUndoable("")
 		reopened := openText(t, c.Journal.Text())
@@ -136,7 +136,7 @@ func TestReopenedRecordingStepsAlongTheKeptBranch(t *testing.T) {
 	reopened.PlayFrom("")
 	reopened.forwardTo(4)
 	if reopened.LastStep() != 9 || !reopened.world().Up("A1") {
-		t.Errorf("step 4 of %d is %s, want the run of 9 steps without the crash", reopened.LastStep(), reopened.Time.Cursor().Choice.Line())
+		t.Errorf("step 4 of %d is %s, want the run of 9 steps without the crash", reopened.LastStep(), reopened.Timeline.Cursor().Choice.Line())
 	}
 }
 

@@ -17,8 +17,8 @@ const (
 	msgWhatIfCutShort = "The what-if ends here, since it keeps only %d steps of its script. {script} returns to the script."
 )
 
-// isWhatIf reports whether the cursor is in or after a what-if. The sandbox (s.Free) has no what-ifs.
-func (s *Session) isWhatIf() bool { return !s.Free && s.Inputs.IsWhatIf(s.Time.Cursor()) }
+// isWhatIf reports whether the cursor is in or after a what-if. The sandbox (s.InSandbox) has no what-ifs.
+func (s *Session) isWhatIf() bool { return !s.InSandbox && s.Inputs.IsWhatIf(s.Timeline.Cursor()) }
 
 // isOwnWhatIf reports whether the cursor is in a what-if that the user has begun in this session, as opposed
 // to one that is replayed from the open file.
@@ -28,16 +28,16 @@ func (s *Session) isOwnWhatIf() bool {
 	}
 
 	// All steps of the open file count as the script, even those of a recorded what-if.
-	isReplayedFromFile := s.endsOnScript(s.Time.Cursor())
+	isReplayedFromFile := s.endsOnScript(s.Timeline.Cursor())
 	return !isReplayedFromFile
 }
 
 // hasWhatIfStep reports whether the current line ends at the cursor, and a what-if goes on from there.
 func (s *Session) hasWhatIfStep() bool {
-	if s.Free || s.Time.Cursor() != s.History.LineEnd() {
+	if s.InSandbox || s.Timeline.Cursor() != s.History.LineEnd() {
 		return false
 	}
-	_, ok := s.Inputs.Upcoming(s.Time.Cursor())
+	_, ok := s.Inputs.PeekNextStep(s.Timeline.Cursor())
 	return ok
 }
 
@@ -48,7 +48,7 @@ func (s *Session) peekWhatIfChoice() engine.Choice {
 		return call
 	}
 
-	next, _ := s.Inputs.Upcoming(s.Time.Cursor())
+	next, _ := s.Inputs.PeekNextStep(s.Timeline.Cursor())
 	return next.Choice
 }
 
@@ -63,14 +63,14 @@ func (s *Session) continueWhatIf() action.Result {
 // takeWhatIfStep takes the next step of the what-if. The result reports a violation or an error, or else the
 // inputs of the script that had to be skipped, and the end of the what-if.
 func (s *Session) takeWhatIfStep() action.Result {
-	e, _ := s.Inputs.Upcoming(s.Time.Cursor())
+	e, _ := s.Inputs.PeekNextStep(s.Timeline.Cursor())
 	msg, _ := s.takeStep(e.Choice, e.Timing, whatif.Script)
 
 	// The open file may have the same step, and go on differently.
-	s.History.EndLine()
+	s.History.TruncateLine()
 	s.refresh()
 
-	at := s.Time.Cursor()
+	at := s.Timeline.Cursor()
 	goesOn := s.HasStepsToReplay() || (s.isWhatIf() && !s.isWhatIfOver())
 	switch skipped := s.Inputs.DescribeSkipped(at, true); {
 	case msg != "" || goesOn:
@@ -88,13 +88,13 @@ func (s *Session) takeWhatIfStep() action.Result {
 // newWhatIf returns the entry for a what-if that begins at the cursor, with the rest of the script. ok is false if
 // what-ifs are disabled, one is under way, the user has left the script, or the user has a task to solve.
 func (s *Session) newWhatIf() (whatIf script.Entry, ok bool) {
-	at := s.Time.Cursor()
+	at := s.Timeline.Cursor()
 	hasTask := s.isLessonOrExercise() || s.Lesson.challenge.isActive()
-	if !s.Inputs.ContinuesScripts || s.Free || hasTask || s.isWhatIf() || s.simulationStartsAtCursor() {
+	if !s.Inputs.ContinuesScripts || s.InSandbox || hasTask || s.isWhatIf() || s.simulationStartsAtCursor() {
 		return whatIf, false
 	}
 
-	if rest, isUndisturbed := s.Inputs.UndisturbedRest(at); isUndisturbed && s.scriptedStep() == nil {
+	if rest, isUndisturbed := s.Inputs.RemainingScript(at); isUndisturbed && s.scriptedStep() == nil {
 		return rest, true
 	}
 	if !s.IsScripted(at) || s.leavesScriptAt(at) {
@@ -122,7 +122,7 @@ func (s *Session) keepRestOfScript(c engine.Choice) {
 // restOfScript returns the steps and delays with which the script goes on from the cursor, up to the end of that line or of
 // the trim. It has no more steps than a what-if keeps.
 func (s *Session) restOfScript() (entries []script.Entry) {
-	d, at, end := s.History.Doc(), s.Time.Cursor(), s.History.ScriptEnd()
+	d, at, end := s.History.Doc(), s.Timeline.Cursor(), s.History.ScriptEnd()
 	if end == nil {
 		return nil
 	}
@@ -147,8 +147,8 @@ func (s *Session) latencyKeyFor(fault engine.Choice) string {
 		return keyOfEarlierFault
 	}
 
-	isPartOfScenario := s.isSuggestedByChallenge(fault)           // only the user's own experiments are compared
-	isExternalProgram := s.Time.Cursor().World.Protocol().Outside // it is never run a second time
+	isPartOfScenario := s.isSuggestedByChallenge(fault)               // only the user's own experiments are compared
+	isExternalProgram := s.Timeline.Cursor().World.Protocol().Outside // it is never run a second time
 	if isPartOfScenario || isExternalProgram {
 		return ""
 	}

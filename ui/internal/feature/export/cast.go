@@ -60,7 +60,7 @@ type castTheme struct {
 
 func (c *castWriter) writeHeader(f *Film, version int) {
 	_, background := baseColours(f.Theme)
-	theme := castTheme{hexColour(f.Theme.Ink(canvas.Plain)), background, xtermPalette}
+	theme := castTheme{hexColour(f.Theme.Foreground(canvas.Plain)), background, xtermPalette}
 	// Players and converters shorten long pauses unless the recording sets its own limit. Viewers
 	// need these pauses to read.
 	idle := int(f.Rest/time.Second) + 1
@@ -129,7 +129,7 @@ func newANSIPainter(t *canvas.Theme) *ansiPainter {
 	p := &ansiPainter{theme: t, codes: map[canvas.Style]string{}}
 
 	// A player in a terminal ignores the header's theme, and colours are readable only on the background they were made for.
-	hasColours := t.Ink(canvas.Danger) != t.Ink(canvas.Plain)
+	hasColours := t.Foreground(canvas.Danger) != t.Foreground(canvas.Plain)
 	if hasColours {
 		p.base, _ = baseColours(t)
 	}

@@ -113,7 +113,7 @@ func randomFilm(n, w, h int) *export.Film {
 				c.Text(rng.IntN(w), rng.IntN(h), texts[rng.IntN(len(texts))], styles[rng.IntN(len(styles))])
 			}
 			f := &frames[i%3]
-			c.Shoot(&f.Shot)
+			c.Capture(&f.Shot)
 			f.Step, f.Hold, f.Chapter = i, time.Duration(i%3*1500)*time.Millisecond, ""
 			if i%10 == 3 {
 				f.Chapter = fmt.Sprintf("Chapter %d \"of\" <many> & more", i)

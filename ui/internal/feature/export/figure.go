@@ -30,9 +30,9 @@ import (
 type Figure struct {
 	Run      *transcript.Run
 	Panels   []Panel
-	Time     *diagram.Time // if set, drawn instead of Panels
-	Grid     bool          // the panels show the state grid, or the history, instead of the network
-	Messages bool          // show all messages in flight, not only those that a panel's step has sent
+	Time     *diagram.Sequence // if set, drawn instead of Panels
+	Grid     bool              // the panels show the state grid, or the history, instead of the network
+	Messages bool              // show all messages in flight, not only those that a panel's step has sent
 	Dark     bool
 	Bare     bool // omit the title and captions
 	ASCII    bool // write non-ASCII characters as XML character references
@@ -172,9 +172,9 @@ const regularType, boldType = false, true
 
 // addText appends wrapped text, which may be empty.
 func (c *column) addText(text, colour string, bold bool) {
-	measure := vector.Plain
+	measure := vector.PlainWidth
 	if bold {
-		measure = vector.Bold
+		measure = vector.BoldWidth
 	}
 	for _, line := range diagram.Wrap(measure, narrate.Clean(text), c.width-2*margin) {
 		c.Text(margin, c.height, line, colour, bold)
@@ -230,7 +230,7 @@ func (f *Figure) setTimeRange(steps string) error {
 	case to < from:
 		return fmt.Errorf("the range contains no step; the run has steps 1 to %d", f.Run.End.Step)
 	}
-	f.Time = diagram.Over(f.Run.Line(), from, to)
+	f.Time = diagram.SequenceOf(f.Run.Line(), from, to)
 	return nil
 }
 

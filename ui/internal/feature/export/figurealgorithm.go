@@ -9,7 +9,7 @@ import (
 )
 
 func isAlgorithm(picture string) bool {
-	_, ok := algorithm.CutShow(picture)
+	_, ok := algorithm.ParseShowArgument(picture)
 	return ok
 }
 
@@ -22,7 +22,7 @@ func (f *Figure) drawAlgorithms(panels []*Panel, ink *vector.Ink, _ *legend) (dr
 	palette.Ink = ink
 	area := canvas.Rect{X: 1, W: algorithm.IdealWidth, H: exhibit.Rows}
 	for _, p := range panels {
-		page := algorithm.Scripted(f.algorithm, p.At, p.asks)
+		page := algorithm.RequestedPage(f.algorithm, p.At, p.asks)
 		layout := page.Layout(algorithm.Options{W: area.W, H: area.H, ASCII: f.ASCII})
 		panel := exhibit.Panel{At: p.At, Draw: func(c *canvas.Canvas) { algorithm.Draw(c.In(area), layout) }}
 

@@ -37,7 +37,7 @@ func (f *Figure) Compare(words string, other *script.Script, protocols script.Re
 	}
 	var panels []Panel
 	for _, p := range f.Panels {
-		left := session.Time.Find(p.At.ID())
+		left := session.Timeline.Find(p.At.ID())
 		panels = append(panels, f.comparePoints(second, [2]*timeline.Point{left, second.Counterpart(left)})...)
 	}
 	f.Panels, f.Grid = panels, true
@@ -48,7 +48,7 @@ func (f *Figure) isComparison() bool { return len(f.Panels) > 0 && f.Panels[0].s
 
 // comparePoints returns two panels that show two runs side by side, at the given points. If a question tells the
 // runs apart, that question is their common heading, and each panel has the answer for its run.
-func (f *Figure) comparePoints(second *session.Second, at [2]*timeline.Point) []Panel {
+func (f *Figure) comparePoints(second *session.SecondRun, at [2]*timeline.Point) []Panel {
 	shortNames := [2]func(string) string{diagram.Measure(at[0].Line()).ShortName, diagram.Measure(at[1].Line()).ShortName}
 	contrast := second.Compare(at[0], at[1], shortNames)
 	titles := [2]string{f.Run.Script.Head.Title, second.Title}
@@ -65,7 +65,7 @@ func (f *Figure) comparePoints(second *session.Second, at [2]*timeline.Point) []
 		}
 
 		answer := contrast.Answers[i]
-		isViolation := answer.Kind == narrate.Breach // which the panel's caption states anyway
+		isViolation := answer.Kind == narrate.GistViolation // which the panel's caption states anyway
 		if contrast.Question != "" && !isViolation {
 			_, word := styled.CutMark(answer.Word)
 			panels[i].note = "Answer: " + word + ". " + newVocabulary(p).reword(answer.Why)

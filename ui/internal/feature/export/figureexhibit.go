@@ -80,8 +80,8 @@ func (f *Figure) drawScreenPanel(p *Panel, ink *vector.Ink, key *legend) drawing
 	case shown.IsGrid:
 		return f.drawGrids([]*Panel{p}, ink, key)[0]
 	case shown.IsSequence && p.At.Step > 0:
-		firstStep := max(1, p.At.Step-vector.MostSteps+1) // only the latest steps fit
-		f.Time = diagram.Over(p.At.Line(), firstStep, p.At.Step)
+		firstStep := max(1, p.At.Step-vector.MaxSteps+1) // only the latest steps fit
+		f.Time = diagram.SequenceOf(p.At.Line(), firstStep, p.At.Step)
 		return f.drawSequence(ink, key, false)
 	}
 

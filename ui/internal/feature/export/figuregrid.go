@@ -35,13 +35,13 @@ func (f *Figure) drawGrids(panels []*Panel, ink *vector.Ink, key *legend) (drawi
 	diagram.Align(scenes)
 	ruler := *vector.Ruler
 	if f.compact {
-		ruler.Even, ruler.Sign, ruler.Air = 0, 8, 8
+		ruler.EqualColumnsLimit, ruler.BracketWidth, ruler.RowPadding = 0, 8, 8
 	}
 	for _, s := range scenes {
 		key.addGridSigns(s)
-		plan := s.Place(&ruler, gridWidth, 1<<20, diagram.Stage{})
+		plan := s.Place(&ruler, gridWidth, 1<<20, diagram.SharedLayout{})
 		if plan.Folded() || !hasTextBeside(plan) {
-			plan = s.Place(&ruler, maxGridWidth, 1<<20, diagram.Stage{})
+			plan = s.Place(&ruler, maxGridWidth, 1<<20, diagram.SharedLayout{})
 		}
 		w, width := &vector.Writer{Ink: ink}, 0
 		w.Draw(plan)
@@ -55,7 +55,7 @@ func (f *Figure) drawGrids(panels []*Panel, ink *vector.Ink, key *legend) (drawi
 
 // firstLaneY returns the y of the first host's row, or 0 if there is none.
 func firstLaneY(p *diagram.Plan) int {
-	if i := slices.IndexFunc(p.Placed, func(t diagram.Placed) bool { return t.What == diagram.Lane }); i >= 0 {
+	if i := slices.IndexFunc(p.Placed, func(t diagram.Placed) bool { return t.Kind == diagram.Lane }); i >= 0 {
 		return p.Placed[i].Y
 	}
 	return 0
@@ -64,7 +64,7 @@ func firstLaneY(p *diagram.Plan) int {
 // hasTextBeside reports whether a plan has room for each host's text to the right of its row.
 func hasTextBeside(p *diagram.Plan) bool {
 	return !slices.ContainsFunc(p.Placed, func(t diagram.Placed) bool {
-		return t.What == diagram.Lane && t.X+t.W+vector.Ruler.Door+2*margin > p.W
+		return t.Kind == diagram.Lane && t.X+t.W+vector.Ruler.MinInboxWidth+2*margin > p.W
 	})
 }
 
@@ -77,7 +77,7 @@ func (f *Figure) buildScene(p *Panel, axis *diagram.Axis, names entryNames, key 
 		v.Before = since.State()
 	}
 	s, net := diagram.Of(v), network.New(w)
-	summaries := net.Summaries(w)
+	summaries := net.CardSummaries(w)
 	for i := range s.Rows {
 		x := &s.Rows[i]
 		if !f.Messages {
@@ -87,36 +87,36 @@ func (f *Figure) buildScene(p *Panel, axis *diagram.Axis, names entryNames, key 
 			colourEntries(s, x, net.LogCells(w, id), names, key)
 		}
 		card := summaries[w.System().HostOf(x.Nodes[0])]
-		if f.compact && x.Lies && !x.Apart {
+		if f.compact && x.InGrid && !x.IsNonVoting {
 			card.Rows = nil
 		}
 		setRowText(x, card)
 		for k := range x.Words {
-			x.Words[k].Text = narrate.OnScreenIn(w, x.Words[k].Text)
+			x.Words[k].Text = narrate.WithDisplayNamesIn(w, x.Words[k].Text)
 		}
 	}
 	if f.compact {
-		s.Way = ""
+		s.AxisCaption = ""
 	}
-	s.Rows = slices.DeleteFunc(s.Rows, func(x diagram.Row) bool { return !x.Lies && len(x.Words) == 0 && len(x.Mail) == 0 })
+	s.Rows = slices.DeleteFunc(s.Rows, func(x diagram.Row) bool { return !x.InGrid && len(x.Words) == 0 && len(x.Inbox) == 0 })
 	return s
 }
 
 // removeMessages empties a row's inbox. If keepFresh is set, the values that the last step sent stay.
 func removeMessages(x *diagram.Row, keepFresh bool) {
 	x.Held = slices.DeleteFunc(x.Held, func(h diagram.Held) bool {
-		return h.Coming && !(keepFresh && slices.ContainsFunc(x.Mail, func(m diagram.Mail) bool { return m.New && m.Message == h.Message }))
+		return h.InFlight && !(keepFresh && slices.ContainsFunc(x.Inbox, func(m diagram.InboxEntry) bool { return m.New && m.Message == h.Message }))
 	})
-	x.Mail = nil
+	x.Inbox = nil
 }
 
 // setRowText replaces a row's phrases with the start of its card, but keeps a note on cut links.
-func setRowText(x *diagram.Row, card network.Summary) {
+func setRowText(x *diagram.Row, card network.CardSummary) {
 	rows := slices.DeleteFunc(card.Rows, func(text string) bool { // the grid shows it already
-		return slices.ContainsFunc(x.Held, func(h diagram.Held) bool { return !h.Coming && strings.Contains(text, " "+h.Text) })
+		return slices.ContainsFunc(x.Held, func(h diagram.Held) bool { return !h.InFlight && strings.Contains(text, " "+h.Text) })
 	})
 	limit := 2
-	if x.Lies {
+	if x.InGrid {
 		limit = 1
 	}
 	phrases := append([]string{card.State}, rows[:min(len(rows), limit)]...)
@@ -184,7 +184,7 @@ func (names entryNames) apply(s *diagram.Scene) {
 	for i := range s.Rows {
 		for k := range s.Rows[i].Held {
 			h := &s.Rows[i].Held[k]
-			if cell, known := rename(h.Col, &h.Text); known && (h.Coming || h.Gone || h.Hue == 0) {
+			if cell, known := rename(h.Col, &h.Text); known && (h.InFlight || h.Gone || h.Hue == 0) {
 				h.Hue = hueOf(cell.Hue)
 			}
 		}

@@ -37,10 +37,10 @@ func (f *Figure) historyOf(p *Panel) *history.Picture {
 	precedesQuestion := p.asks
 	isEarlyInSeries := len(f.Panels) > 2 && p.At != f.Panels[len(f.Panels)-1].At
 	return history.Of(history.View{
-		At:     p.At,
-		Beside: p.beside,
-		Name:   f.history,
-		Covers: precedesQuestion,                    // hides what only an observer knows
-		Asks:   precedesQuestion || isEarlyInSeries, // hides the explanation
+		At:               p.At,
+		Compared:         p.beside,
+		Name:             f.history,
+		HidesGlobalFacts: precedesQuestion,                    // hides what only an observer knows
+		HasOpenQuestion:  precedesQuestion || isEarlyInSeries, // hides the explanation
 	})
 }

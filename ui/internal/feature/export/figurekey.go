@@ -74,12 +74,12 @@ func parseKeySteps(m *momentIndex, text string) (picture string, points []*timel
 func keyPoint(m *momentIndex) *timeline.Point {
 	head := &m.run.Script.Head
 	isAbout := func(p *timeline.Point) bool {
-		i := narrate.NewViolation(p)
+		i := narrate.FindNewViolation(p)
 		return i >= 0 && m.run.Start.System().Properties()[i].ID == head.Config.About
 	}
 	first := slices.IndexFunc(m.points, isAbout)
 	if first < 0 {
-		first = slices.IndexFunc(m.points, func(p *timeline.Point) bool { return narrate.NewViolation(p) >= 0 })
+		first = slices.IndexFunc(m.points, func(p *timeline.Point) bool { return narrate.FindNewViolation(p) >= 0 })
 	}
 	if first < 0 || m.points[first].Step < head.Begin {
 		return m.run.End

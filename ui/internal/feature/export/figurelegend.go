@@ -50,7 +50,7 @@ func (l *legend) appendTo(c *column) {
 	x := margin
 	c.height += spaceBelow
 	for _, item := range l.items {
-		width := sampleWidth + 6 + vector.Plain(item.text)
+		width := sampleWidth + 6 + vector.PlainWidth(item.text)
 		if x > margin && x+width > c.width-margin {
 			x, c.height = margin, c.height+lineHeight+4
 		}
@@ -68,7 +68,7 @@ func drawOutline(w *vector.Writer, x, y int, colour, look string) {
 }
 
 func drawSign(w *vector.Writer, x, y int, sign, colour string) {
-	w.Text(x+sampleWidth-vector.Bold(sign), y, sign, colour, true)
+	w.Text(x+sampleWidth-vector.BoldWidth(sign), y, sign, colour, true)
 }
 
 func drawLine(w *vector.Writer, x, y int, colour, look string) {
@@ -78,22 +78,22 @@ func drawLine(w *vector.Writer, x, y int, colour, look string) {
 // wallSample draws a wall after a shaded column.
 func wallSample(wall diagram.Wall) sample {
 	return func(w *vector.Writer, x, y int) {
-		plan := &diagram.Plan{Placed: []diagram.Placed{{What: diagram.Edge, X: x + sampleWidth - 6, Y: y + 6, H: 10, Wall: &wall}}}
-		if !wall.Open {
-			plan.Placed = append(plan.Placed, diagram.Placed{What: diagram.Shut, X: x, Y: y + 3, W: sampleWidth - 6, H: 16})
+		plan := &diagram.Plan{Placed: []diagram.Placed{{Kind: diagram.WallEdge, X: x + sampleWidth - 6, Y: y + 6, H: 10, Wall: &wall}}}
+		if !wall.IsRuleOff {
+			plan.Placed = append(plan.Placed, diagram.Placed{Kind: diagram.ClosedColumn, X: x, Y: y + 3, W: sampleWidth - 6, H: 16})
 		}
 		w.Draw(plan)
 	}
 }
 
-// gridSamples has the drawing for each sign of diagram.Scene.Signs.
+// gridSamples has the drawing for each sign of diagram.Scene.Legend.
 var gridSamples = []struct {
 	sign string
 	draw sample
 }{
 	{"█", wallSample(diagram.Wall{})},
-	{"║", wallSample(diagram.Wall{Soft: true})},
-	{"╎", wallSample(diagram.Wall{Open: true})},
+	{"║", wallSample(diagram.Wall{Volatile: true})},
+	{"╎", wallSample(diagram.Wall{IsRuleOff: true})},
 	{"[ ]", func(w *vector.Writer, x, y int) { drawOutline(w, x, y, w.Black, ` stroke-dasharray="4 3"`) }},
 	{"( )", func(w *vector.Writer, x, y int) { drawOutline(w, x, y, w.Black, "") }},
 	{"· ·", func(w *vector.Writer, x, y int) {
@@ -115,8 +115,8 @@ func (l *legend) addGridSigns(s *diagram.Scene) {
 			s.Rows[i].Walls[k].New = false
 		}
 	}
-	signs := s.Signs()
-	if slices.ContainsFunc(s.Rows, func(x diagram.Row) bool { return slices.Contains(x.Shut[:min(len(x.Shut), len(s.Cols))], true) }) &&
+	signs := s.Legend()
+	if slices.ContainsFunc(s.Rows, func(x diagram.Row) bool { return slices.Contains(x.Closed[:min(len(x.Closed), len(s.Cols))], true) }) &&
 		!slices.ContainsFunc(signs, func(sign string) bool { return strings.HasPrefix(sign, "█") || strings.HasPrefix(sign, "║") }) {
 		signs = append(signs, "█ superseded")
 	}
@@ -139,7 +139,7 @@ func describeVanished(s *diagram.Scene) (meaning string) {
 		if len(c.Foot) == 0 || !c.Foot[0].Gone {
 			continue
 		}
-		if !slices.ContainsFunc(s.Rows, func(x diagram.Row) bool { return i < len(x.Shut) && x.Shut[i] }) {
+		if !slices.ContainsFunc(s.Rows, func(x diagram.Row) bool { return i < len(x.Closed) && x.Closed[i] }) {
 			return "no longer on any node"
 		}
 		meaning = "replaced on all nodes"
@@ -147,7 +147,7 @@ func describeVanished(s *diagram.Scene) (meaning string) {
 	return meaning
 }
 
-func (l *legend) addSequenceSigns(t *diagram.Time) {
+func (l *legend) addSequenceSigns(t *diagram.Sequence) {
 	for _, m := range t.Moments {
 		switch {
 		case m.Arrow == nil:
@@ -159,13 +159,13 @@ func (l *legend) addSequenceSigns(t *diagram.Time) {
 			l.add("message "+fault.Duplicate.Mark, func(w *vector.Writer, x, y int) { drawSign(w, x, y, "--◆", w.Faint) })
 		}
 		for _, dot := range m.Dots {
-			l.addDot(dot.Sort)
+			l.addDot(dot.Kind)
 		}
-		if m.Star != "" {
+		if m.Decided != "" {
 			l.add("decided", func(w *vector.Writer, x, y int) { drawSign(w, x, y, "★", w.Good) })
 		}
 	}
-	if len(t.Under) > 0 {
+	if len(t.InFlight) > 0 {
 		l.add("still in flight", arrowSample(` stroke-dasharray="3 3"`))
 	}
 	for _, b := range t.Bars {
@@ -180,7 +180,7 @@ func arrowSample(look string) sample {
 	}
 }
 
-func (l *legend) addDot(sort diagram.Sort) {
+func (l *legend) addDot(sort diagram.DotKind) {
 	switch sort {
 	case diagram.Event:
 		l.add("step", func(w *vector.Writer, x, y int) { drawSign(w, x, y, "●", w.Black) })
@@ -203,18 +203,18 @@ func (l *legend) addDot(sort diagram.Sort) {
 
 func (l *legend) addBar(b diagram.Bar) {
 	switch {
-	case b.What == diagram.Down:
+	case b.Kind == diagram.DownBar:
 		l.add("down", func(w *vector.Writer, x, y int) {
 			drawLine(w, x, y, w.Faint, `stroke-width="1.5" stroke-dasharray="2 6"`)
 		})
-	case b.What == diagram.Cuts:
+	case b.Kind == diagram.CutBar:
 		l.add("some link is cut", func(w *vector.Writer, x, y int) { drawLine(w, x, y, w.Bad, `stroke-width="3" stroke-dasharray="6 4"`) })
-	case b.What == diagram.Apart:
+	case b.Kind == diagram.PartitionBar:
 		l.add("partitioned away", func(w *vector.Writer, x, y int) {
 			drawLine(w, x, y-2, w.Frame, "")
 			drawLine(w, x, y+2, w.Frame, "")
 		})
-	case b.Wrong:
+	case b.IsViolation:
 		l.add("operation with a wrong response", func(w *vector.Writer, x, y int) { drawOperation(w, x, y, w.Bad) })
 	case b.Text != "":
 		l.add("operation, from call to response", func(w *vector.Writer, x, y int) { drawOperation(w, x, y, w.Good) })

@@ -226,7 +226,7 @@ func violationNamesAt(p *timeline.Point) (names []string) {
 	for _, e := range narrate.Tell(p).Events {
 		isPromised := !e.IsAside
 		if e.Kind == narrate.Violated && isPromised {
-			anomaly := e.Breach // such as "a stale read"; not every invariant names one
+			anomaly := e.Anomaly // such as "a stale read"; not every invariant names one
 			names = append(names, cmp.Or(anomaly, "“"+e.Name+"” is violated"))
 		}
 	}
@@ -268,7 +268,7 @@ func (f *Figure) drawNetworks(panels []*Panel, ink *vector.Ink, _ *legend) (draw
 		}
 	}
 	for i, pic := range pictures {
-		drawings = append(drawings, drawNetwork(pic, net.Summary(f.networkView(panels[i])), ink))
+		drawings = append(drawings, drawNetwork(pic, net.StatusForExport(f.networkView(panels[i])), ink))
 	}
 	return drawings
 }
@@ -280,7 +280,7 @@ func (f *Figure) networkView(p *Panel) *network.View {
 	}
 
 	hidesAnswer := p.asks // a question about this state follows
-	v := &network.View{View: diagram.View{Asks: hidesAnswer, Covers: hidesAnswer}, FreshOnly: !f.Messages}
+	v := &network.View{View: diagram.View{HasOpenQuestion: hidesAnswer, HidesGlobalFacts: hidesAnswer}, FreshOnly: !f.Messages}
 	if p.showsStep {
 		v.At = p.At // the state, with the effects of the last step marked
 	} else {

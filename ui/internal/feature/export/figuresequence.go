@@ -21,23 +21,23 @@ func (f *Figure) drawSequence(ink *vector.Ink, key *legend, down bool) drawing {
 	t := *f.Time
 	t.Moments, t.Bars = slices.Clone(t.Moments), slices.Clone(t.Bars)
 	if !f.Messages {
-		t.Under = delayedArrows(&t)
+		t.InFlight = delayedArrows(&t)
 	}
 	relabelSequence(&t)
 	f.noteFinalDelays(&t)
 	key.addSequenceSigns(&t)
-	draw := func(paint func(*vector.Writer, *diagram.Time, int) (int, int), width int) (d drawing) {
+	draw := func(paint func(*vector.Writer, *diagram.Sequence, int) (int, int), width int) (d drawing) {
 		w := &vector.Writer{Ink: ink}
 		d.width, d.height = paint(w, &t, width)
 		d.elements, d.width = w.String(), d.width+margin
 		return d
 	}
-	if down || len(t.Moments) > vector.MostSteps {
-		return draw((*vector.Writer).TimeDown, figureWidth)
+	if down || len(t.Moments) > vector.MaxSteps {
+		return draw((*vector.Writer).DrawSequenceDown, figureWidth)
 	}
-	best := draw((*vector.Writer).Time, figureWidth)
+	best := draw((*vector.Writer).DrawSequence, figureWidth)
 	for width := figureWidth + 150; width <= maxGridWidth+50; width += 150 {
-		if d := draw((*vector.Writer).Time, width); d.height < best.height { // fewer labels became footnotes
+		if d := draw((*vector.Writer).DrawSequence, width); d.height < best.height { // fewer labels became footnotes
 			best = d
 		}
 	}
@@ -57,7 +57,7 @@ func (f *Figure) drawSequence(ink *vector.Ink, key *legend, down bool) drawing {
 }
 
 // delayedArrows returns the arrows of the messages that are still delayed at the end of t.
-func delayedArrows(t *diagram.Time) (arrows []diagram.Arrow) {
+func delayedArrows(t *diagram.Sequence) (arrows []diagram.Arrow) {
 	if len(t.Moments) == 0 {
 		return nil
 	}
@@ -65,18 +65,18 @@ func delayedArrows(t *diagram.Time) (arrows []diagram.Arrow) {
 	end := t.Moments[len(t.Moments)-1].Point
 	for _, m := range delay.After(end).In(end.State()) {
 		sent := end.State().SentAt(m.Choice(engine.DeliverMsg))
-		i := slices.IndexFunc(t.Under, func(a diagram.Arrow) bool {
+		i := slices.IndexFunc(t.InFlight, func(a diagram.Arrow) bool {
 			return a.Sent == sent && a.From == t.LaneOf(m.From) && a.To == t.LaneOf(m.To)
 		})
 		if i >= 0 {
-			arrows = append(arrows, t.Under[i])
+			arrows = append(arrows, t.InFlight[i])
 		}
 	}
 	return arrows
 }
 
 // noteFinalDelays adds a note to the last moment of t for each delay that follows it at the end of the run.
-func (f *Figure) noteFinalDelays(t *diagram.Time) {
+func (f *Figure) noteFinalDelays(t *diagram.Sequence) {
 	if len(t.Moments) == 0 {
 		return
 	}
@@ -88,7 +88,7 @@ func (f *Figure) noteFinalDelays(t *diagram.Time) {
 }
 
 // relabelSequence gives messages, values and operations the labels of the network view.
-func relabelSequence(t *diagram.Time) {
+func relabelSequence(t *diagram.Sequence) {
 	if len(t.Moments) == 0 {
 		return
 	}
@@ -104,7 +104,7 @@ func relabelSequence(t *diagram.Time) {
 
 	for i := range t.Bars {
 		if b := &t.Bars[i]; b.Text != "" {
-			b.Text = narrate.OnScreenIn(last, cmp.Or(labelOperation(net, t, b), b.Text))
+			b.Text = narrate.WithDisplayNamesIn(last, cmp.Or(labelOperation(net, t, b), b.Text))
 		}
 	}
 }
@@ -124,22 +124,22 @@ func relabelMessage(m *diagram.Moment, net *network.Network, last *engine.World)
 	}
 
 	labels := net.MessageLabels(message) // the longest first
-	m.Text = narrate.OnScreenIn(last, labels[0]) + suffix
+	m.Text = narrate.WithDisplayNamesIn(last, labels[0]) + suffix
 	m.Short = m.Text
 	if len(labels) > 1 {
-		m.Short = narrate.OnScreenIn(last, labels[1]) + suffix
+		m.Short = narrate.WithDisplayNamesIn(last, labels[1]) + suffix
 	}
 }
 
 // relabelOutcome rewrites the texts about a step's outcome, so that a sequence diagram uses the same words as the
 // network view.
 func relabelOutcome(m *diagram.Moment, logs *network.Network, protocol *engine.Protocol) {
-	violatesInvariant := m.Wrong != ""
+	violatesInvariant := m.Violation != ""
 	if violatesInvariant {
-		m.Wrong = listViolations(m.Point, m.Point.Parent)
+		m.Violation = listViolations(m.Point, m.Point.Parent)
 	}
 
-	decidesValue := m.Star != "" // the diagram draws a star, labelled with the decided value
+	decidesValue := m.Decided != "" // the diagram draws a star, labelled with the decided value
 	if !decidesValue && m.Notes == nil {
 		return
 	}
@@ -149,9 +149,9 @@ func relabelOutcome(m *diagram.Moment, logs *network.Network, protocol *engine.P
 		// A step has only one star. If it decides several values, the star shows the last.
 		for _, milestone := range narrate.Milestones(m.Point.Explain()) {
 			if outlook.IsDecision(protocol.Fact(milestone.Fact.Kind)) {
-				m.Star = words.reword(milestone.Fact.Value)
+				m.Decided = words.reword(milestone.Fact.Value)
 			}
-			if m.Star == "" {
+			if m.Decided == "" {
 				break // an empty value removes the star
 			}
 		}
@@ -164,7 +164,7 @@ func relabelOutcome(m *diagram.Moment, logs *network.Network, protocol *engine.P
 }
 
 // labelOperation returns the client operation of a bar, with its response if the diagram shows that.
-func labelOperation(net *network.Network, t *diagram.Time, b *diagram.Bar) string {
+func labelOperation(net *network.Network, t *diagram.Sequence, b *diagram.Bar) string {
 	begin, end := t.Moments[0].Point.Parent, t.Moments[min(b.To, len(t.Moments)-1)].Point
 	if b.From >= 0 {
 		begin = t.Moments[b.From].Point

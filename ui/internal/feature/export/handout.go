@@ -224,7 +224,7 @@ func (h *handoutWriter) writeEvents(all []*script.Event) {
 			continue
 		}
 		if ev.Entry.Kind == script.Show {
-			for _, line := range formatCodeBlock(algorithm.Requested(ev.Entry.Text, ev.Point), true) {
+			for _, line := range formatCodeBlock(algorithm.RequestedListing(ev.Entry.Text, ev.Point), true) {
 				h.writeLine(line)
 			}
 			continue

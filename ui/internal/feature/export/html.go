@@ -96,7 +96,7 @@ func (f *Film) describeOutcomes(frame *Frame) (outcomes []cards.Remark) {
 	}
 	if at := f.Run.Find(frame.Branch + strconv.Itoa(frame.Step)); at != nil {
 		account := narrate.Tell(at)
-		for _, e := range account.BesideWhy() {
+		for _, e := range account.EventsBesideReason() {
 			outcomes = append(outcomes, cards.Remark{Text: narrate.Clean(e.String())})
 		}
 	}

@@ -69,7 +69,7 @@ func oneFrameFilm(theme *canvas.Theme, draw func(*canvas.Canvas)) *export.Film {
 	c := canvas.New(20, 4, theme, false)
 	draw(c)
 	f := &export.Frame{Step: 3, Branch: "b", Did: "A1 <promises> & \"waits\"."}
-	c.Shoot(&f.Shot)
+	c.Capture(&f.Shot)
 	return &export.Film{Title: "A < B", W: 20, H: 4, Theme: theme, Count: 1, Frames: func(yield func(*export.Frame) bool) { yield(f) }}
 }
 

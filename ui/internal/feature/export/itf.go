@@ -39,15 +39,15 @@ type itfTrace struct {
 // messages in flight with their counts, the cut links, the recorded facts, the completed client
 // operations, and the violated properties.
 type itfState struct {
-	Meta   map[string]any `json:"#meta"`
-	Action string         `json:"action"`
-	Nodes  itfMap         `json:"nodes"`
-	Up     itfSet         `json:"up"`
-	Flight itfMap         `json:"flight"`
-	Cuts   itfSet         `json:"cuts"`
-	Facts  itfSet         `json:"facts"`
-	Told   itfSet         `json:"told"`
-	Broken itfSet         `json:"broken"`
+	Meta      map[string]any `json:"#meta"`
+	Action    string         `json:"action"`
+	Nodes     itfMap         `json:"nodes"`
+	Up        itfSet         `json:"up"`
+	Flight    itfMap         `json:"flight"`
+	Cuts      itfSet         `json:"cuts"`
+	Facts     itfSet         `json:"facts"`
+	Responses itfSet         `json:"told"`
+	Broken    itfSet         `json:"broken"`
 }
 
 // itfVarTypes gives the variables' types, which Apalache needs to read a trace. Its reader accepts
@@ -111,7 +111,7 @@ func ITF(out io.Writer, r *transcript.Run, s Stretch) error {
 
 func newITFState(p *timeline.Point, index int) itfState {
 	w := p.World
-	st := itfState{Meta: map[string]any{"index": index}, Nodes: itfMap{[][2]any{}}, Up: itfSet{[]any{}}, Flight: itfFlight(w), Cuts: itfSet{[]any{}}, Facts: itfSet{[]any{}}, Told: itfSet{[]any{}}, Broken: itfSet{[]any{}}}
+	st := itfState{Meta: map[string]any{"index": index}, Nodes: itfMap{[][2]any{}}, Up: itfSet{[]any{}}, Flight: itfFlight(w), Cuts: itfSet{[]any{}}, Facts: itfSet{[]any{}}, Responses: itfSet{[]any{}}, Broken: itfSet{[]any{}}}
 	if p.Parent != nil {
 		st.Action = narrate.Clean(p.Choice.Line())
 	}
@@ -143,7 +143,7 @@ func newITFState(p *timeline.Point, index int) itfState {
 	for _, op := range w.History().Ops() {
 		if op.Outcome != engine.Pending {
 			call := strings.Join(append([]string{op.Name}, op.Args...), " ")
-			st.Told.Set = append(st.Told.Set, itfOp{op.ID, string(op.Client), narrate.Clean(call), op.Outcome.String(), narrate.Clean(op.Value)})
+			st.Responses.Set = append(st.Responses.Set, itfOp{op.ID, string(op.Client), narrate.Clean(call), op.Outcome.String(), narrate.Clean(op.Value)})
 		}
 	}
 	for i, property := range w.System().Properties() {

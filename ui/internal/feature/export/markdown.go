@@ -40,7 +40,7 @@ func (p Page) Markdown(out io.Writer) error {
 	for i, inputs := range explain.ListInputs(events) {
 		ev := &events[i]
 		if ev.Point != nil && selectsPicture(ev.Entry) {
-			m.algorithm = shownAlgorithm{listing: algorithm.Requested(ev.Entry.Text, ev.Point)}
+			m.algorithm = shownAlgorithm{listing: algorithm.RequestedListing(ev.Entry.Text, ev.Point)}
 		}
 
 		if ev.Point != nil && m.includesEvent(ev) {
@@ -114,7 +114,7 @@ func (m *markdownWriter) writeHeader(events []script.Event) {
 	if head.Summary != "" {
 		m.printf("%s\n\n", m.escapeText(head.Summary))
 	}
-	m.printf("*%s: %s; %s*\n\n", m.escapeText(sys.Protocol().Name), m.escapeText(narrate.Cast(sys)), m.escapeText(narrate.RulesInForce(sys)))
+	m.printf("*%s: %s; %s*\n\n", m.escapeText(sys.Protocol().Name), m.escapeText(narrate.DescribeRoles(sys)), m.escapeText(narrate.RulesInForce(sys)))
 	for _, note := range sys.Notes() {
 		m.printf("*%s*\n\n", m.escapeText(note))
 	}
@@ -180,7 +180,7 @@ func (m *markdownWriter) writeStep(p *timeline.Point, byUser bool) {
 	}
 	m.printf("\n\n")
 	lines := prose.FormatEach(narrate.Changes(report.Step), narrate.Change.String)
-	for _, e := range report.BesideWhy() {
+	for _, e := range report.EventsBesideReason() {
 		lines = append(lines, e.String())
 	}
 	if report.Consequence != "" {
@@ -211,12 +211,12 @@ func (m *markdownWriter) writeQuestion(e *script.Entry) {
 
 // writeState writes the state at the last step of an ending, whose name may be empty.
 func (m *markdownWriter) writeState(end *timeline.Point, name string) {
-	w, heading := end.World, narrate.Say("state-after", strconv.Itoa(end.Step))
+	w, heading := end.World, narrate.Phrase("state-after", strconv.Itoa(end.Step))
 	if name != "" {
 		heading += " (" + name + ")"
 	}
 	m.printf("## %s\n\n", heading)
-	m.printf("| | %s |\n|---|---|\n", m.escapeCell(narrate.Say("state-legend")))
+	m.printf("| | %s |\n|---|---|\n", m.escapeCell(narrate.Phrase("state-legend")))
 	for _, n := range w.System().Nodes() {
 		m.printf("| **%s** | %s |\n", m.escapeCell(w.System().Protocol().NodeName(n.ID)), m.escapeCell(narrate.Node(w, n.ID)))
 	}
@@ -226,7 +226,7 @@ func (m *markdownWriter) writeState(end *timeline.Point, name string) {
 		flight = append(flight, narrate.Message(w.Protocol(), e.Message))
 	}
 	if len(flight) > 0 {
-		m.printf("%s: %s\n\n", narrate.Capital(narrate.Say("in-flight")), m.escapeText(strings.Join(flight, " · ")))
+		m.printf("%s: %s\n\n", narrate.Capitalize(narrate.Phrase("in-flight")), m.escapeText(strings.Join(flight, " · ")))
 	}
 }
 
@@ -235,7 +235,7 @@ func (m *markdownWriter) writeProperties(end *timeline.Point) {
 	for i, p := range props {
 		m.printf("- %s\n", m.escapeText(narrate.Property(p, end.Score[i])))
 	}
-	if on := narrate.Resting(end.World); on != "" {
+	if on := narrate.DescribeAssumptions(end.World); on != "" {
 		m.printf("\n%s\n", m.escapeText(on))
 	}
 	if len(props) > 0 {

@@ -37,7 +37,7 @@ func (m *markdownWriter) writeAlgorithm(remaining []script.Event) {
 	}
 
 	if !asksBeforeNextStep(remaining[1:]) {
-		for _, sentence := range shown.listing.At(ev.Point.Explain()).Quote() {
+		for _, sentence := range shown.listing.At(ev.Point.Explain()).DescribeMarkedLines() {
 			m.printf("%s\n\n", m.escapeText(sentence))
 		}
 	}

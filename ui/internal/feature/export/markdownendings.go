@@ -32,7 +32,7 @@ func (m *markdownWriter) selectEndings() []script.Event {
 		return r.Events
 	}
 
-	presented := r.Show(rundoc.View{Untrimmed: true, SkipAsides: true}, rundoc.Form{End: r.End})
+	presented := r.Show(rundoc.View{Untrimmed: true, SkipAsides: true}, rundoc.ScriptOptions{End: r.End})
 	events, line := presented.Events, presented.Line()
 	m.findEndings(events, line)
 	if len(m.inOtherEnding) == 0 {

@@ -34,7 +34,7 @@ func (f *Film) drawScreen(frame *Frame, rows int) string {
 	}
 	s.flushBars()
 	var b strings.Builder
-	fmt.Fprintf(&b, screenOpening, hexColour(f.Theme.Ground()))
+	fmt.Fprintf(&b, screenOpening, hexColour(f.Theme.Background()))
 	for _, l := range s.order {
 		l.writeElements(&b, f.Theme)
 	}
@@ -210,7 +210,7 @@ const screenOpening = `<rect width="100%%" height="100%%" fill="%s"/>
 `
 
 func (l *styleLayer) writeElements(w io.Writer, theme *canvas.Theme) {
-	ink, paper := hexColour(theme.Ink(l.style)), hexColour(theme.Paper(l.style))
+	ink, paper := hexColour(theme.Foreground(l.style)), hexColour(theme.StyleBackground(l.style))
 	if l.style.IsReverse() && !l.style.IsShaded() { // a solid fill, not a tint
 		ink, paper = paper, ink
 	}

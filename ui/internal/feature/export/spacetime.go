@@ -36,7 +36,7 @@ func (p Picture) SVG(out io.Writer) error {
 	if p.network {
 		f.Panels = []Panel{{At: p.Line[to], Since: p.Line[to], showsStep: true, asks: p.asks}}
 	} else {
-		f.Time = diagram.Over(p.Line, max(1, p.From), to)
+		f.Time = diagram.SequenceOf(p.Line, max(1, p.From), to)
 	}
 	return f.writeScaled(out, p.Title, true)
 }

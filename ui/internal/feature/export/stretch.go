@@ -57,8 +57,8 @@ func newMomentIndex(r *transcript.Run) *momentIndex {
 	return m
 }
 
-// Told returns the moments of r that have narration or a question.
-func Told(r *transcript.Run) (at []int) {
+// ListNarratedMoments returns the moments of r that have narration or a question.
+func ListNarratedMoments(r *transcript.Run) (at []int) {
 	moment := 0
 	for i := range r.Events {
 		switch ev := &r.Events[i]; ev.Entry.Kind {

@@ -21,7 +21,7 @@ const externalTimeout = 5 * time.Second
 
 // FollowUp is the result of the follow-up searches. At most one of its fields is set.
 type FollowUp struct {
-	Looser  modelcheck.Hanging
+	Looser  modelcheck.Sensitivity
 	Tighter modelcheck.Smaller
 }
 
@@ -59,5 +59,5 @@ func RunFollowUp(ctx context.Context, query *modelcheck.Case, r *explore.Report,
 	}
 
 	c.Untested = r.Vacuous() // no step has exercised the invariant
-	return FollowUp{Looser: c.HangsOn(ctx)}
+	return FollowUp{Looser: c.AnalyzeSensitivity(ctx)}
 }

@@ -53,7 +53,7 @@ func TestResultDependsOnlyOnTheBudget(t *testing.T) {
 	describe := func(budget, workers int) string {
 		query.Options.Workers = workers
 		result := searchplan.RunFollowUp(t.Context(), query, report, budget)
-		return result.Looser.Say(query.About)
+		return result.Looser.Describe(query.About)
 	}
 	const budget = 60_000
 	want := describe(budget, 1)

@@ -41,14 +41,14 @@ func (f *Failure) listOpenings() []string {
 
 	// Of several violations in one step, the page must tell the one that the status line and the picture show.
 	violated := f.Violated
-	if i := narrate.NewViolation(f.end); i >= 0 {
+	if i := narrate.FindNewViolation(f.end); i >= 0 {
 		violated = &f.end.World.System().Properties()[i]
 	}
 
 	harm := f.describeViolation(violated) + "."
 	named := explain.NameViolation(violated) + ": " + harm
 	if explain.ViolationOf(f.end, violated.Name).Place != "" { // a node's name or a value would keep its case
-		harm = narrate.Capital(harm)
+		harm = narrate.Capitalize(harm)
 	}
 	return []string{named + "\n", named + " ", harm + " "}
 }

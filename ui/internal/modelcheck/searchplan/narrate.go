@@ -25,7 +25,7 @@ func AskAboutRules(rules []string) string {
 // Describe returns a question and its answer: what the rules protect, and where the run starts. If the failure does not
 // depend on all the rules that were asked about, the question names only those on which it does.
 func (f *Failure) Describe(asked []string) (question, answer string) {
-	run := "A run of " + narrate.Steps(len(f.Steps)) + " " + map[Origin]string{
+	run := "A run of " + narrate.FormatSteps(len(f.Steps)) + " " + map[Origin]string{
 		Here:           "from here",
 		Beginning:      "from the beginning",
 		DefaultCluster: "in another cluster, with the default settings,",

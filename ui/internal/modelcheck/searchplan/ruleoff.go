@@ -185,7 +185,7 @@ func (s *selection) endsLikeWitness(f *Failure) bool {
 	if s.scenario == nil || s.scenario.Violated == nil {
 		return true
 	}
-	i := narrate.NewViolation(f.end)
+	i := narrate.FindNewViolation(f.end)
 	return i >= 0 && f.end.World.System().Properties()[i].ID == s.scenario.Violated.ID
 }
 

@@ -48,7 +48,7 @@ func BriefViolation(p *engine.Property) string {
 // is named by its client instead of its ID, and the orders that the linearizability check has tried are left out.
 func SimplifyViolation(t engine.Tally, w *engine.World) string {
 	_, brief := wordViolation(t, w.History())
-	return NameByClient(narrate.OnScreenIn(w, brief), w)
+	return NameByClient(narrate.WithDisplayNamesIn(w, brief), w)
 }
 
 // NameByClient names the operations in a text about the state w by their clients, and removes a final full stop.
@@ -56,8 +56,8 @@ func SimplifyViolation(t engine.Tally, w *engine.World) string {
 func NameByClient(text string, w *engine.World) string {
 	var words []vocabulary.OwnWord
 	for _, op := range w.History().Ops() {
-		shown := engine.Op{ID: narrate.OnScreen(w.System(), op.ID), Name: op.Name}
-		client := narrate.OnScreen(w.System(), string(op.Client))
+		shown := engine.Op{ID: narrate.WithDisplayNames(w.System(), op.ID), Name: op.Name}
+		client := narrate.WithDisplayNames(w.System(), string(op.Client))
 		words = append(words, vocabulary.OwnWord{Plain: shown.Title(), Own: client + "'s " + op.Name})
 	}
 	return strings.TrimSuffix(vocabulary.Reword(text, words), ".")
@@ -80,9 +80,9 @@ func subjectOf(w *engine.World, fact engine.Fact, kind *engine.FactKind) string 
 	isAboutValue := kind.Done != "" // the kind has a verb for what happens to the value, such as "chosen"
 	switch {
 	case kind.FormatValue != nil:
-		return narrate.OnScreenIn(w, kind.FormatValue(fact.Value))
+		return narrate.WithDisplayNamesIn(w, kind.FormatValue(fact.Value))
 	case isAboutValue:
-		return narrate.OnScreenIn(w, fact.Value)
+		return narrate.WithDisplayNamesIn(w, fact.Value)
 	}
 	return nameNode(w.System(), fact.Node)
 }

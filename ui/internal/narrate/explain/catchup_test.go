@@ -31,8 +31,8 @@ func TestStepThatEndsAnAnnouncedLagSaysSo(t *testing.T) {
 		for _, p := range end.Line()[1:] {
 			story := explain.StoryAt(p)
 			isDue := p == end && row.want != ""
-			if isDue && (story.Moment.Headline != row.want || story.Moment.Mark != "" || !slices.ContainsFunc(narrate.Happened(p), startsWith(row.want))) {
-				t.Errorf("%s:\ngot the caption %q and the narration %q, want %q", row.choices, story.Caption(), narrate.Happened(p), row.want)
+			if isDue && (story.Moment.Headline != row.want || story.Moment.Mark != "" || !slices.ContainsFunc(narrate.DescribeForScreenReader(p), startsWith(row.want))) {
+				t.Errorf("%s:\ngot the caption %q and the narration %q, want %q", row.choices, story.Caption(), narrate.DescribeForScreenReader(p), row.want)
 			}
 			if got := strings.Count(story.Caption()+story.Details, "caught up"); (got == 1) != isDue {
 				t.Errorf("%s: step %d says %d times that a server has caught up", row.choices, p.Step, got)

@@ -246,17 +246,17 @@ type momentFinder struct {
 // findViolation returns a moment if the step violates a property. The first sentence of the property's explanation
 // goes into the headline, and the rest into the reason.
 func (f momentFinder) findViolation() (Moment, bool) {
-	i := narrate.NewViolation(f.at)
+	i := narrate.FindNewViolation(f.at)
 	if i < 0 {
 		return Moment{}, false
 	}
 
 	property := &f.sys.Properties()[i]
 	whole, brief := wordViolation(f.at.Score[i], f.at.State().History())
-	first, rest := prose.CutSentence(narrate.Clean(narrate.OnScreenIn(f.at.State(), whole)) + ".")
+	first, rest := prose.CutSentence(narrate.Clean(narrate.WithDisplayNamesIn(f.at.State(), whole)) + ".")
 	m := Moment{Kind: Violation, ID: property.ID, Mark: "✗ violation", Nodes: f.actingNode(), Headline: NameViolation(property) + ": " + first}
 	if brief != whole {
-		m.Brief = NameViolation(property) + ": " + narrate.Clean(narrate.OnScreenIn(f.at.State(), brief))
+		m.Brief = NameViolation(property) + ": " + narrate.Clean(narrate.WithDisplayNamesIn(f.at.State(), brief))
 	}
 
 	// A crash may break a lesser property, and thereby put the one at risk that matters.
@@ -335,8 +335,8 @@ func (f momentFinder) findRoleChange() (Moment, bool) {
 			continue
 		}
 
-		wasLeader := outlook.Leads(f.step.From, applied.Node)
-		isLeader := outlook.Leads(f.at.State(), applied.Node)
+		wasLeader := outlook.ClaimsLeadership(f.step.From, applied.Node)
+		isLeader := outlook.ClaimsLeadership(f.at.State(), applied.Node)
 		if wasLeader == isLeader {
 			continue
 		}
@@ -396,11 +396,11 @@ func (f momentFinder) listHeadlinesExcept(skipped int) (headlines []string) {
 func NameViolation(p *engine.Property) string {
 	switch {
 	case p.Breach != "":
-		return narrate.Capital(strings.TrimPrefix(strings.TrimPrefix(p.Breach, "a "), "an "))
+		return narrate.Capitalize(strings.TrimPrefix(strings.TrimPrefix(p.Breach, "a "), "an "))
 	case strings.Contains(p.Name, " "): // a phrase would run into the next word
 		return "‘" + p.Name + "’ violated"
 	}
-	return narrate.Capital(p.Name) + " violated"
+	return narrate.Capitalize(p.Name) + " violated"
 }
 
 // actingNode returns the node that the step acts on, if there is one.
@@ -559,7 +559,7 @@ func (f momentFinder) findDeclaredFact() (Moment, bool) {
 			continue
 		}
 		fill := func(template string) string {
-			return narrate.Clean(narrate.OnScreenIn(f.at.State(), f.fillFact(template, kind, i)))
+			return narrate.Clean(narrate.WithDisplayNamesIn(f.at.State(), f.fillFact(template, kind, i)))
 		}
 		return Moment{Kind: Decided, ID: kind.ID, IsDeclared: true, Headline: fill(kind.Headline), Reason: fill(kind.Reason), Mark: fill(kind.Mark), Nodes: f.actingNode()}, true
 	}
@@ -570,7 +570,7 @@ func (f momentFinder) findDeclaredFact() (Moment, bool) {
 // i-th fact.
 func (f momentFinder) fillFact(template string, kind *engine.FactKind, i int) string {
 	fact := f.step.Facts[i]
-	return narrate.Braces(template, func(name string) (string, bool) {
+	return narrate.ExpandBraces(template, func(name string) (string, bool) {
 		switch {
 		case name == "node":
 			return nameNode(f.sys, fact.Node), true
@@ -666,7 +666,7 @@ func hasPluralForm(template string) bool { return chooseAlternative(template, pl
 
 // chooseAlternative replaces each {a|b} in a template by its alternative number i, from 0.
 func chooseAlternative(template string, i int) string {
-	return narrate.Braces(template, func(text string) (string, bool) {
+	return narrate.ExpandBraces(template, func(text string) (string, bool) {
 		first, second, found := strings.Cut(text, "|")
 		return [...]string{first, second}[i], found
 	})

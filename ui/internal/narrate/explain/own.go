@@ -18,9 +18,9 @@ type userWording struct {
 	reason   ranked.Text
 }
 
-// ForInjector returns the moment of a fault as it is told to the user who has injected it. The usual
+// AsOwnFault returns the moment of a fault as it is told to the user who has injected it. The usual
 // wording blames the network for a lost or duplicated message.
-func (m Moment) ForInjector() Moment {
+func (m Moment) AsOwnFault() Moment {
 	if m.byUser != nil {
 		m.Headline, m.IsDeclared = m.byUser.headline, true
 		m.SetReason(m.byUser.reason)

@@ -27,7 +27,7 @@ func ClarifyEvent(e narrate.Event, at *timeline.Point) string {
 	w := at.State()
 	for i, p := range w.System().Properties() {
 		if _, brief := wordViolation(at.Score[i], w.History()); p.Name == e.Name && brief != at.Score[i].Broken {
-			return narrate.OnScreenIn(w, brief)
+			return narrate.WithDisplayNamesIn(w, brief)
 		}
 	}
 	return e.Text

@@ -83,7 +83,7 @@ func TestLinearizabilityIsToldInPlainWords(t *testing.T) {
 		player := script.NewPlayer(preset.Script, start)
 		headline := ""
 		for _, more := player.Next(); more; _, more = player.Next() {
-			if at := player.At(); narrate.NewViolation(at) >= 0 {
+			if at := player.At(); narrate.FindNewViolation(at) >= 0 {
 				headline = momentAt(t, at).Headline
 			}
 		}

@@ -5,9 +5,9 @@ import (
 	"synod/engine/timeline"
 )
 
-// EndlessWait explains why a request is pending at p, for a cluster in which nothing is left to
+// ExplainEndlessWait explains why a request is pending at p, for a cluster in which nothing is left to
 // happen. It returns a long and a short form, or "" if no request waits for a lost message.
-func EndlessWait(p *timeline.Point) (long, short string) {
+func ExplainEndlessWait(p *timeline.Point) (long, short string) {
 	w := p.World
 	for _, op := range w.History().AllPending() {
 		// A timer that stands still shows that the client waits on purpose, as it does in the queue for a lock.

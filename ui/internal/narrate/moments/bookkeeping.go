@@ -18,7 +18,7 @@ import (
 // IsBookkeeping reports whether the step to p has nothing to show by itself. next is the first later choice that is
 // not a wait, or zero if that is unknown. The caller must also stop where DescribePause has a reason.
 func (x *Index) IsBookkeeping(p *timeline.Point, next engine.Choice) bool {
-	if !p.Timing.Timed() || len(x.Text.TextAt(p)) > 0 || p.Name != "" || narrate.NewViolation(p) >= 0 {
+	if !p.Timing.Timed() || len(x.Text.TextAt(p)) > 0 || p.Name != "" || narrate.FindNewViolation(p) >= 0 {
 		return false
 	}
 	if p.Choice.Verb == engine.Wait {
@@ -58,9 +58,9 @@ func isQuietDetection(p *timeline.Point) bool {
 	return step != nil && len(step.Sent) == 0
 }
 
-// AtRest is like At for a run that is paused at p. After a round of detections, the moment sums up that round.
-func (x *Index) AtRest(p *timeline.Point) *Moment {
-	if !p.Timing.Timed() || narrate.NewViolation(p) >= 0 || !isQuietDetection(p) {
+// AtPause is like At for a run that is paused at p. After a round of detections, the moment sums up that round.
+func (x *Index) AtPause(p *timeline.Point) *Moment {
+	if !p.Timing.Timed() || narrate.FindNewViolation(p) >= 0 || !isQuietDetection(p) {
 		return x.At(p)
 	}
 

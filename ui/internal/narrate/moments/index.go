@@ -153,7 +153,7 @@ func (x *Index) noteOf(p *timeline.Point, entries []*script.Entry) *Moment {
 // FindQuestion returns the first step of the line, from one step up to another, that has a question without an answer.
 func (x *Index) FindQuestion(from, to int, answers map[*script.Entry]int) (step int, ok bool) {
 	for _, p := range x.Text.Annotated(nil) {
-		if p.Step >= from && p.Step <= to && narrate.Question(x.Text.TextAt(p), answers) != nil {
+		if p.Step >= from && p.Step <= to && narrate.FindOpenQuestion(x.Text.TextAt(p), answers) != nil {
 			return p.Step, true
 		}
 	}
@@ -382,7 +382,7 @@ func (m *Moment) markIfRoutine() {
 // AddressedToUser returns a copy of a fault's moment whose caption says "you" to the user who injected the fault.
 func (m *Moment) AddressedToUser() *Moment {
 	reworded := *m
-	reworded.Moment = m.Moment.ForInjector() // the embedded explain.Moment holds the caption
+	reworded.Moment = m.Moment.AsOwnFault() // the embedded explain.Moment holds the caption
 	return &reworded
 }
 

@@ -15,14 +15,14 @@ import (
 
 // Outline is what the timeline shows of a run.
 type Outline struct {
-	Moments []*Moment      // in order
-	Forks   []int          // the steps after which the run has more than one continuation
-	Drops   []int          // the steps at which the user has dropped a message
-	Leaving map[int]string // by fork, the branches that continue differently
-	End     int            // the last step that is known
-	Growing bool           // more steps will follow, so the row leaves room for them
-	IsEven  bool           // labels stay near their steps, even if fewer then have words
-	Range   [2]int         // the first and last step of a selection, outside which it is dimmed; a last of 0 is open
+	Moments    []*Moment      // in order
+	Forks      []int          // the steps after which the run has more than one continuation
+	Drops      []int          // the steps at which the user has dropped a message
+	ForkLabels map[int]string // by fork, the branches that continue differently
+	End        int            // the last step that is known
+	Growing    bool           // more steps will follow, so the row leaves room for them
+	IsEven     bool           // labels stay near their steps, even if fewer then have words
+	Range      [2]int         // the first and last step of a selection, outside which it is dimmed; a last of 0 is open
 	// FaultsFirst names the user's drops like any other fault, and no request or event while a fault lacks its name.
 	// A page's row is narrow, and its symbols are too small to tap.
 	FaultsFirst bool
@@ -56,11 +56,11 @@ const MissingRuleMark = "missing-rule"
 func (x *Index) Outline(t *timeline.Timeline) Outline {
 	line := t.Line()
 	tip := line[len(line)-1]
-	o := Outline{Moments: x.Line(tip), End: tip.Step, Leaving: map[int]string{}}
+	o := Outline{Moments: x.Line(tip), End: tip.Step, ForkLabels: map[int]string{}}
 	for _, b := range t.Branches() {
 		if b.Fork != nil && b.Fork.On(line) && x.isFork(b.Fork, line) && !slices.Contains(o.Forks, b.Fork.Step) {
 			o.Forks = append(o.Forks, b.Fork.Step)
-			o.Leaving[b.Fork.Step] = leavingBranches(t, b.Fork, line)
+			o.ForkLabels[b.Fork.Step] = leavingBranches(t, b.Fork, line)
 		}
 	}
 	if !t.HasMarks() {
@@ -242,7 +242,7 @@ type RowCache struct {
 // LayOut returns o.LayOut(width). The caller must not modify o afterwards.
 func (c *RowCache) LayOut(o *Outline, width int) Row {
 	last := &c.outline
-	hasSameForks := slices.Equal(o.Forks, last.Forks) && maps.Equal(o.Leaving, last.Leaving)
+	hasSameForks := slices.Equal(o.Forks, last.Forks) && maps.Equal(o.ForkLabels, last.ForkLabels)
 	hasSameOptions := o.isNarrated == last.isNarrated && o.IsEven == last.IsEven && o.FaultsFirst == last.FaultsFirst && o.hiddenFrom == last.hiddenFrom
 	hasSameLabels := hasSameForks && hasSameOptions && slices.Equal(o.Moments, last.Moments) && slices.Equal(o.Drops, last.Drops)
 	if !hasSameLabels || width != c.row.Width || o.Span() != c.row.Span {
@@ -263,7 +263,7 @@ func (o *Outline) LayOut(width int) Row {
 			switch {
 			case l.Class != class, class == Note:
 			case class == Fork:
-				l.Text += o.Leaving[l.Step]
+				l.Text += o.ForkLabels[l.Step]
 				l.Width = textwidth.Cells(l.Text)
 				r.tryReplace(i, l)
 			case l.Moment != nil && l.Moment.Mark == "" || r.repeatsViolation(i):
@@ -587,5 +587,5 @@ func (r *Row) StepAt(x int) int {
 	return step
 }
 
-// Ahead is the click target of a step that the script has yet to play.
-type Ahead int
+// FutureStepTarget is the click target of a step that the script has yet to play.
+type FutureStepTarget int

@@ -83,7 +83,7 @@ func TestLabelsAreWordsWhereTheyFit(t *testing.T) {
 }
 
 func TestCloseMomentsKeepTheirWordsWhileThereIsRoom(t *testing.T) {
-	o := Outline{End: 60, Forks: []int{50}, Leaving: map[int]string{50: "b"}, Moments: []*Moment{
+	o := Outline{End: 60, Forks: []int{50}, ForkLabels: map[int]string{50: "b"}, Moments: []*Moment{
 		momentAt(20, explain.Decided, "★ pear"), momentAt(21, explain.Fault, "A1 down"), momentAt(22, explain.Fault, "partition"),
 		momentAt(23, explain.Fault, "A2 down"), momentAt(24, explain.Decided, "★ fig"),
 	}}

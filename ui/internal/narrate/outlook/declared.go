@@ -8,8 +8,8 @@ import (
 
 // This file asks a protocol's display those questions that several packages have, and supplies the default answers.
 
-// Revise returns a rule that a step has applied, with the arguments that an observer would give it.
-func Revise(s *engine.Step, why engine.Why) engine.Why {
+// ReviseForObserver returns a rule that a step has applied, with the arguments that an observer would give it.
+func ReviseForObserver(s *engine.Step, why engine.Why) engine.Why {
 	if role := declare.RoleOf(s.From.System(), why.Node); role.Revise != nil {
 		return role.Revise(s, why)
 	}

@@ -26,8 +26,8 @@ func Name(sys *engine.System, id engine.NodeID) string {
 	return sys.Protocol().NodeName(engine.NodeID(host))
 }
 
-// NamePart is like Name, but tells a node from the others on its host, as in "S1's acceptor".
-func NamePart(sys *engine.System, id engine.NodeID) string {
+// NameWithRole is like Name, but tells a node from the others on its host, as in "S1's acceptor".
+func NameWithRole(sys *engine.System, id engine.NodeID) string {
 	name := Name(sys, id)
 	if name == sys.Protocol().NodeName(id) {
 		return name
@@ -35,9 +35,9 @@ func NamePart(sys *engine.System, id engine.NodeID) string {
 	return name + "'s " + sys.Role(id).Label()
 }
 
-// HostWords finds the nodes in text that are displayed under the name of their host. For each, it returns a
+// FindHostReplacements finds the nodes in text that are displayed under the name of their host. For each, it returns a
 // replacement of the node's ID by that name, for use with vocabulary.Reword.
-func HostWords(sys *engine.System, text string) (replacements []vocabulary.OwnWord) {
+func FindHostReplacements(sys *engine.System, text string) (replacements []vocabulary.OwnWord) {
 	for _, n := range sys.Nodes() {
 		id := string(n.ID)
 		if id == string(n.Host) || !strings.Contains(text, id) {
@@ -58,7 +58,7 @@ func (ch *change) name(id string) string { return Name(ch.after.System(), engine
 // nameAll replaces the node IDs in a protocol's text by their display names.
 func (ch *change) nameAll(text string) string {
 	w := ch.after
-	nodeToHost := HostWords(w.System(), text) // for the nodes that are shown under their host's name
+	nodeToHost := FindHostReplacements(w.System(), text) // for the nodes that are shown under their host's name
 	withHostNames := w.Reword(text, nodeToHost)
 	return w.Protocol().Named(withHostNames) // applies the names that the user has chosen
 }

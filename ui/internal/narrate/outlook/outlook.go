@@ -135,7 +135,7 @@ func DescribeStake(before, after *engine.World, c engine.Choice) string {
 	}
 	if display := declare.Of(after.System()); display.DescribeStake != nil {
 		text := display.DescribeStake(before, after)
-		return relabel(after, after.Reword(text, HostWords(after.System(), text)))
+		return relabel(after, after.Reword(text, FindHostReplacements(after.System(), text)))
 	}
 	return ""
 }
@@ -345,7 +345,7 @@ func DescribeLostLeader(before, after *engine.World) string {
 	}
 
 	for _, node := range after.System().Nodes() {
-		if Leads(before, node.ID) && !Leads(after, node.ID) {
+		if ClaimsLeadership(before, node.ID) && !ClaimsLeadership(after, node.ID) {
 			leader := cmp.Or(Vocabulary(after.System()).Leader, "leader")
 			inUserTerms := relabel(after, " is no longer the "+leader+".") // the user's terminology may rename it
 			return Name(after.System(), node.ID) + inUserTerms
@@ -354,8 +354,8 @@ func DescribeLostLeader(before, after *engine.World) string {
 	return ""
 }
 
-// Leads reports whether a node is up, and believes that it is the leader.
-func Leads(w *engine.World, id engine.NodeID) bool {
+// ClaimsLeadership reports whether a node is up, and believes that it is the leader.
+func ClaimsLeadership(w *engine.World, id engine.NodeID) bool {
 	leads := w.System().Role(id).Leads
 	return leads != nil && w.Up(id) && leads(w.Node(id))
 }

@@ -2,8 +2,8 @@ package outlook
 
 import "synod/engine"
 
-// AsOnCard returns a copy of op with the response that its client's card shows. A write usually returns just "ok".
-func AsOnCard(w *engine.World, op *engine.Op) *engine.Op {
+// WithCardResponse returns a copy of op with the response that its client's card shows. A write usually returns just "ok".
+func WithCardResponse(w *engine.World, op *engine.Op) *engine.Op {
 	shown := *op
 	if op.Outcome == engine.OK && op.Value != "" {
 		shown.Value = DeclaredRequest(w, op.Client).Response(op)

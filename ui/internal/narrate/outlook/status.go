@@ -44,5 +44,5 @@ func Summarize(w *engine.World) Summary {
 }
 
 func hasLeader(w *engine.World) bool {
-	return slices.ContainsFunc(w.System().Nodes(), func(n engine.NodeSpec) bool { return Leads(w, n.ID) })
+	return slices.ContainsFunc(w.System().Nodes(), func(n engine.NodeSpec) bool { return ClaimsLeadership(w, n.ID) })
 }

@@ -92,7 +92,7 @@ func (s *summarizer) readOperations(p *timeline.Point) {
 	before, w := p.Parent.State(), p.State()
 	open := before.History().AllPending()
 	if p.Choice.Verb == engine.CallOp {
-		id := NewOpID(w, p.Choice.From)
+		id := CalledOpID(w, p.Choice.From)
 		s.called[id] = p
 		open = append(slices.Clip(open), &engine.Op{ID: id, Client: p.Choice.From}) // it may return at once
 	}

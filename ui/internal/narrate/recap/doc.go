@@ -7,8 +7,8 @@
 //	Takeover         step 40  CS2 took over
 //	Retried          step 33  c1's append(rice) got no result, but succeeded when retried
 //
-// [Summary.Word] has the only words for them. The closing of a replay words one summary. A comparison words what one summary
-// has [Beyond] another.
+// [Summary.DescribeFindings] has the only words for them. The closing of a replay words one summary. A comparison words what one summary
+// has beyond another ([SubtractFindings]).
 //
 // A request is a client's call together with its retries, each of which is an operation of the history.
 package recap

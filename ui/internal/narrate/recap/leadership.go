@@ -48,7 +48,7 @@ func listElections(w *engine.World) (elections []election) {
 // ListActingLeaders returns the nodes that are up and act as the leader in w, including deposed ones.
 func ListActingLeaders(w *engine.World) (acting []engine.NodeID) {
 	for _, n := range w.System().Nodes() {
-		if outlook.Leads(w, n.ID) && !outlook.HasLostLease(w, n.ID) {
+		if outlook.ClaimsLeadership(w, n.ID) && !outlook.HasLostLease(w, n.ID) {
 			acting = append(acting, n.ID)
 		}
 	}

@@ -24,7 +24,7 @@ func (s Summary) Explain(f Finding) string {
 	switch f.Kind {
 	case Violation, LesserViolation:
 		recovery := outlook.FindRecovery(s.End, s.indexProperty(f)).Text
-		return JoinSentences(narrate.Capital(recovery), outlook.ExplainAt(f.At, f.Subject).String(), outlook.DescribeRisk(w))
+		return JoinSentences(narrate.Capitalize(recovery), outlook.ExplainAt(f.At, f.Subject).String(), outlook.DescribeRisk(w))
 	case Unprotected:
 		return outlook.DescribeRisk(w)
 	case StaleRead:
@@ -34,7 +34,7 @@ func (s Summary) Explain(f Finding) string {
 		return s.explainBlockage()
 	case Outage:
 		if why, _ := prose.CutSentence(describeQuorum(f.At.State(), outlook.Of(f.At.State()).Capacity)); why != "" {
-			return "At step " + narrate.Count(f.At.Step) + ": " + why
+			return "At step " + narrate.FormatCount(f.At.Step) + ": " + why
 		}
 	case Duplicate:
 		if len(f.Request) > 1 {
@@ -43,7 +43,7 @@ func (s Summary) Explain(f Finding) string {
 	case Waiting:
 		return JoinSentences(cmp.Or(s.explainFailure(f), DescribeStranded(w, f.Request[0].Client)))
 	case Failed, Retried:
-		return JoinSentences(s.explainFailure(f), narrate.OnScreenIn(w, f.Write.Why))
+		return JoinSentences(s.explainFailure(f), narrate.WithDisplayNamesIn(w, f.Write.Why))
 	case Split:
 		return f.Write.AfterHeal
 	case Uninformed:

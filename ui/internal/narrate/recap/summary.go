@@ -116,9 +116,9 @@ func (s Summary) ExpectRetries() Summary {
 	return s
 }
 
-// Beyond returns those of some findings that another run lacks, or has in a smaller size. Of the durations, it returns only
+// SubtractFindings returns those of some findings that another run lacks, or has in a smaller size. Of the durations, it returns only
 // the one that has grown most, and by how much.
-func Beyond(findings, others []Finding) (extra []Finding) {
+func SubtractFindings(findings, others []Finding) (extra []Finding) {
 	const jitter = 4 // latencies, or seconds in a fast network
 	var slower Finding
 	unmatched := slices.Clone(others)

@@ -41,7 +41,7 @@ func PointsSinceCall(end *timeline.Point, op *engine.Op) (points []*timeline.Poi
 	for p := end; op != nil && p.Parent != nil && len(points) < maxTracedSteps; p = p.Parent {
 		points = append(points, p)
 		isCallOfClient := p.Choice.Verb == engine.CallOp && p.Choice.From == op.Client
-		if isCallOfClient && NewOpID(p.State(), op.Client) == op.ID {
+		if isCallOfClient && CalledOpID(p.State(), op.Client) == op.ID {
 			slices.Reverse(points)
 			return points
 		}
@@ -49,8 +49,8 @@ func PointsSinceCall(end *timeline.Point, op *engine.Op) (points []*timeline.Poi
 	return nil
 }
 
-// NewOpID returns the ID of the operation that a client has called in the step to w, or "" if the history has none.
-func NewOpID(w *engine.World, client engine.NodeID) string {
+// CalledOpID returns the ID of the operation that a client has called in the step to w, or "" if the history has none.
+func CalledOpID(w *engine.World, client engine.NodeID) string {
 	history := w.History()
 	if op := history.Pending(client); op != nil {
 		return op.ID

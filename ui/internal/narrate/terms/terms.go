@@ -24,7 +24,7 @@ type Definition struct {
 }
 
 // String returns the term and its definition.
-func (d Definition) String() string { return d.Term + ": " + d.Says }
+func (d Definition) String() string { return d.Term + ": " + d.Text }
 
 // Define returns a definition for each term that a query asks about, as in "what is a ballot". It returns nil if the
 // query has other words too, as "ballot used twice" does. current is the protocol of the run in which the user asks, or
@@ -32,7 +32,7 @@ func (d Definition) String() string { return d.Term + ": " + d.Says }
 func Define(query string, current *engine.Protocol) (definitions []Definition) {
 	var own section
 	if current != nil {
-		own = newSection(append(narrate.Words(current, current), defineStar(current)...), "")
+		own = newSection(append(narrate.ProtocolGlossary(current, current), defineStar(current)...), "")
 	}
 	star := cmp.Or(own.byKey["star"].Word, "star mark") // the store's "star" is the * in a vector
 	query = strings.ReplaceAll(ballotName.ReplaceAllString(query, "ballot"), "★", star)
@@ -61,7 +61,7 @@ var ballotName = regexp.MustCompile(`(?i)\b(?:ballot )?\d+\.[a-z]+\d+\b`)
 func defineStar(p *engine.Protocol) []narrate.Meaning {
 	for _, kind := range p.Facts {
 		if kind.Glyph == styled.Star && kind.Done != "" {
-			return []narrate.Meaning{{Word: "star ★", Says: "Marks what is " + kind.Done + ". You see that as an observer; a node may not know it yet."}}
+			return []narrate.Meaning{{Word: "star ★", Text: "Marks what is " + kind.Done + ". You see that as an observer; a node may not know it yet."}}
 		}
 	}
 	return nil
@@ -72,7 +72,7 @@ func defineStar(p *engine.Protocol) []narrate.Meaning {
 func FindContaining(term string, current *engine.Protocol) []Definition {
 	const maxFound = 3
 	var concepts, others []Definition
-	for i, s := range append([]section{newSection(narrate.Words(current, current), "")}, sections()...) {
+	for i, s := range append([]section{newSection(narrate.ProtocolGlossary(current, current), "")}, sections()...) {
 		isOwnOrGeneral := i < 2
 		for _, m := range s.meanings {
 			switch d := (Definition{m, m.Word + s.qualifier}); {
@@ -185,18 +185,18 @@ func (s *section) isKnownOutside(m narrate.Meaning) bool {
 
 // sections returns the general terms, the rest of the core, the other protocols and the real systems, in that order.
 var sections = sync.OnceValue(func() []section {
-	core := []section{newSection(narrate.General(), "")}
+	core := []section{newSection(narrate.GeneralGlossary(), "")}
 	var others, systems []section
 	for _, p := range presets.Protocols() {
 		if aliases, isCore := coreProtocols[p.Name]; isCore {
-			core = append(core, newSection(narrate.Words(p, p), "", aliases...))
+			core = append(core, newSection(narrate.ProtocolGlossary(p, p), "", aliases...))
 		} else {
-			others = append(others, newSection(narrate.Words(p, p), " ("+p.Title+")", p.Name, p.Title))
+			others = append(others, newSection(narrate.ProtocolGlossary(p, p), " ("+p.Title+")", p.Name, p.Title))
 		}
 
 		for _, set := range p.LabelNames() {
 			if labelled, err := p.Labelled(set); err == nil {
-				systems = append(systems, newSection(narrate.Words(labelled, p), " ("+cmp.Or(p.LabelSet(set).Title, set)+")", set))
+				systems = append(systems, newSection(narrate.ProtocolGlossary(labelled, p), " ("+cmp.Or(p.LabelSet(set).Title, set)+")", set))
 			}
 		}
 	}
@@ -222,15 +222,15 @@ func newSection(meanings []narrate.Meaning, qualifier string, scopes ...string) 
 
 // coreTexts returns the set of the core's definitions.
 var coreTexts = sync.OnceValue(func() map[string]bool {
-	meanings := narrate.General()
+	meanings := narrate.GeneralGlossary()
 	for name := range coreProtocols {
 		p := presets.Protocols().Find(name)
-		meanings = append(meanings, narrate.Words(p, p)...)
+		meanings = append(meanings, narrate.ProtocolGlossary(p, p)...)
 	}
 
 	texts := map[string]bool{}
 	for _, m := range meanings {
-		texts[m.Says] = true
+		texts[m.Text] = true
 	}
 	return texts
 })
@@ -239,7 +239,7 @@ var coreTexts = sync.OnceValue(func() map[string]bool {
 func PutCoreFirst(meanings []narrate.Meaning) []narrate.Meaning {
 	var core, others []narrate.Meaning
 	for _, m := range meanings {
-		if coreTexts()[m.Says] {
+		if coreTexts()[m.Text] {
 			core = append(core, m)
 		} else {
 			others = append(others, m)

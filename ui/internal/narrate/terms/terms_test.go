@@ -79,7 +79,7 @@ func FuzzDefine(f *testing.F) {
 	f.Add("in , a 水")
 	f.Fuzz(func(t *testing.T, query string) {
 		for _, d := range Define(query, nil) {
-			if d.Term == "" || d.Says == "" {
+			if d.Term == "" || d.Text == "" {
 				t.Errorf("got %q, want a term and its text", d)
 			}
 		}

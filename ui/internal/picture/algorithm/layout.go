@@ -145,7 +145,7 @@ func Draw(c *canvas.Canvas, layout []Placed) {
 	for _, placed := range layout {
 		on := c
 		if placed.Stop != (Stop{}) {
-			on = c.Aim(placed.Stop)
+			on = c.WithTarget(placed.Stop)
 			on.Blank(placed.rect)
 		}
 		terminal.DrawLine(on, placed.rect.X, placed.rect.Y, placed.Line)
@@ -332,8 +332,8 @@ func (l *rowLayout) addValue(lines []network.Line, value string, style styled.St
 	return lines
 }
 
-// Quote returns a sentence for each marked line of the code, with its value. It spells operators in ASCII.
-func (p *Page) Quote() (sentences []string) {
+// DescribeMarkedLines returns a sentence for each marked line of the code, with its value. It spells operators in ASCII.
+func (p *Page) DescribeMarkedLines() (sentences []string) {
 	for i := range p.rows {
 		if r := &p.rows[i]; r.number > 0 && r.mark != unmarked {
 			sentences = append(sentences, r.quote())
@@ -342,8 +342,8 @@ func (p *Page) Quote() (sentences []string) {
 	return sentences
 }
 
-// QuoteAll is like Quote for all lines of the code, with their headings.
-func (p *Page) QuoteAll() []string {
+// DescribeAllLines is like DescribeMarkedLines for all lines of the code, with their headings.
+func (p *Page) DescribeAllLines() []string {
 	sentences := prose.FormatEach(p.rows[:len(p.listing.rows)], func(r row) string { return r.quote() })
 	if i := slices.IndexFunc(p.rows, func(r row) bool { return r.isRemark }); i >= 0 {
 		sentences = append(sentences, p.rows[i].text)
@@ -351,8 +351,8 @@ func (p *Page) QuoteAll() []string {
 	return sentences
 }
 
-// QuoteStop is like Quote for the row of a stop.
-func (p *Page) QuoteStop(s Stop) string { return p.rows[p.rowOf(s)].quote() }
+// DescribeStop is like DescribeMarkedLines for the row of a stop.
+func (p *Page) DescribeStop(s Stop) string { return p.rows[p.rowOf(s)].quote() }
 
 func (r *row) quote() string {
 	text := strings.TrimSuffix(strings.TrimSpace(r.text), ":")

@@ -300,7 +300,7 @@ func (p *Page) orderOf(why engine.Why) int {
 }
 
 func (p *Page) nameNode(id engine.NodeID) string {
-	return narrate.OnScreen(p.listing.system, string(id))
+	return narrate.WithDisplayNames(p.listing.system, string(id))
 }
 
 // describeCause returns what has made a node act, such as "A3 gets Accept 1.P1 pear", or "".

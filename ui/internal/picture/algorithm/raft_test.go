@@ -200,7 +200,7 @@ func TestStepOfAnExtensionMarksNoLine(t *testing.T) {
 		end := points[len(points)-1]
 		page := Of(end.State().System()).At(end.Explain())
 		text := layoutText(page, Options{W: 80, H: 17})
-		if page.Quote() != nil || !strings.Contains(text, "The listing leaves out "+c.omitted+".") || !strings.Contains(text, "OTHER RULES OF THIS STEP") {
+		if page.DescribeMarkedLines() != nil || !strings.Contains(text, "The listing leaves out "+c.omitted+".") || !strings.Contains(text, "OTHER RULES OF THIS STEP") {
 			t.Errorf("after %q: got\n%s\nwant no marked line, and a remark on %s", c.steps, text, c.omitted)
 		}
 	}

@@ -8,9 +8,9 @@ import (
 	"synod/engine/timeline"
 )
 
-// CutShow reports whether the argument of a script's show line asks for the algorithm, and returns the rules of the
+// ParseShowArgument reports whether the argument of a script's show line asks for the algorithm, and returns the rules of the
 // excerpt that it names, if any.
-func CutShow(argument string) (rules []string, ok bool) {
+func ParseShowArgument(argument string) (rules []string, ok bool) {
 	word, rest, _ := strings.Cut(argument, " ")
 	return strings.Fields(rest), word == "algorithm"
 }
@@ -27,7 +27,7 @@ func (l *ShowLines) Current(s *script.Script, isShown func(argument string) bool
 		if e.Kind != script.Show {
 			continue
 		}
-		if _, ok := CutShow(e.Text); ok && !slices.Contains(l.arguments, e.Text) {
+		if _, ok := ParseShowArgument(e.Text); ok && !slices.Contains(l.arguments, e.Text) {
 			l.arguments = append(l.arguments, e.Text)
 		}
 	}
@@ -39,20 +39,20 @@ func (l *ShowLines) Current(s *script.Script, isShown func(argument string) bool
 	return ""
 }
 
-// Requested returns the listing that the argument of a show line asks for at a point, or nil if it asks for something else.
-func Requested(argument string, at *timeline.Point) *Listing {
-	rules, ok := CutShow(argument)
+// RequestedListing returns the listing that the argument of a show line asks for at a point, or nil if it asks for something else.
+func RequestedListing(argument string, at *timeline.Point) *Listing {
+	rules, ok := ParseShowArgument(argument)
 	if !ok {
 		return nil
 	}
 	return Of(at.State().System()).Excerpt(rules)
 }
 
-// Scripted returns the page that the argument of a show line asks for at a point, or nil if it asks for something
+// RequestedPage returns the page that the argument of a show line asks for at a point, or nil if it asks for something
 // else. It is for cards and figures, where nothing can be selected, so code is not followed by other switches. With
 // hidesStep, the page has no marks.
-func Scripted(argument string, at *timeline.Point, hidesStep bool) *Page {
-	listing := Requested(argument, at)
+func RequestedPage(argument string, at *timeline.Point, hidesStep bool) *Page {
+	listing := RequestedListing(argument, at)
 	if listing == nil {
 		return nil
 	}

@@ -125,7 +125,7 @@ func (p *Page) Explain(s Stop) Note {
 
 	note := Note{IsCode: r.line != nil, IsOff: slices.Contains(r.off, s.rule), Nth: slices.Index(r.switches, s.rule) + 1, Count: len(r.switches)}
 	if rule != nil {
-		note.Reason, note.Source = narrate.Capital(strings.TrimSuffix(rule.Name, ".")+"."), rule.Source
+		note.Reason, note.Source = narrate.Capitalize(strings.TrimSuffix(rule.Name, ".")+"."), rule.Source
 	} else {
 		note.Source = p.findSource(index)
 	}

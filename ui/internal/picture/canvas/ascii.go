@@ -9,8 +9,8 @@ import (
 // ASCII returns s with each character replaced by its ASCII fallback, keeping its width.
 func ASCII(s string) string { return fallback.Cells(s) }
 
-// SetSpelling sets whether ≤, ≥ and ≠ are drawn as <=, >= and !=. An ASCII canvas always does that.
-func (c *Canvas) SetSpelling(on bool) { c.g.spells = on }
+// SetASCIIOperators sets whether ≤, ≥ and ≠ are drawn as <=, >= and !=. An ASCII canvas always does that.
+func (c *Canvas) SetASCIIOperators(on bool) { c.g.spells = on }
 
 // spellSigns returns s as it is drawn in at most maxWidth cells. In ASCII, a sign such as ≤ takes two.
 func (c *Canvas) spellSigns(s string, maxWidth int) string {

@@ -91,8 +91,8 @@ func (c *Canvas) In(r Rect) *Canvas {
 	return &Canvas{c.g, Rect{x0, y0, max(0, x1-x0), max(0, y1-y0)}, c.target}
 }
 
-// Aim returns a canvas for the same area, on which everything drawn gets the click target t.
-func (c *Canvas) Aim(t Target) *Canvas {
+// WithTarget returns a canvas for the same area, on which everything drawn gets the click target t.
+func (c *Canvas) WithTarget(t Target) *Canvas {
 	if len(c.g.targets) >= 1<<16-1 {
 		return c
 	}
@@ -100,8 +100,8 @@ func (c *Canvas) Aim(t Target) *Canvas {
 	return &Canvas{c.g, c.area, uint16(len(c.g.targets) - 1)}
 }
 
-// At returns the click target at screen coordinates x, y, or nil.
-func (c *Canvas) At(x, y int) Target {
+// TargetAt returns the click target at screen coordinates x, y, or nil.
+func (c *Canvas) TargetAt(x, y int) Target {
 	if x < 0 || y < 0 || x >= c.g.w || y >= c.g.h {
 		return nil
 	}
@@ -215,8 +215,8 @@ func isControl(cluster string) bool {
 	return false
 }
 
-// Empty reports whether row y of the canvas is blank.
-func (c *Canvas) Empty(y int) bool {
+// IsRowBlank reports whether row y of the canvas is blank.
+func (c *Canvas) IsRowBlank(y int) bool {
 	from := (c.area.Y+y)*c.g.w + c.area.X
 	for _, one := range c.g.cells[from : from+c.area.W] {
 		if one.text != " " {
@@ -399,8 +399,8 @@ func (c *Canvas) Bounds(t Target) (r Rect) {
 	return r
 }
 
-// Is reports whether the cell at screen coordinates x, y shows glyph.
-func (c *Canvas) Is(x, y int, glyph string) bool {
+// HasGlyphAt reports whether the cell at screen coordinates x, y shows glyph.
+func (c *Canvas) HasGlyphAt(x, y int, glyph string) bool {
 	if x < 0 || y < 0 || x >= c.g.w || y >= c.g.h {
 		return false
 	}

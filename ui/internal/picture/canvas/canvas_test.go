@@ -55,17 +55,17 @@ func TestHalfAWideCharacterIsBlank(t *testing.T) {
 
 func TestClicks(t *testing.T) {
 	c := New(10, 2, Mono(), false)
-	c.Aim("pear").Text(2, 1, "pear", Plain)
+	c.WithTarget("pear").Text(2, 1, "pear", Plain)
 	for _, x := range []struct {
 		x, y int
 		want Target
 	}{{2, 1, "pear"}, {5, 1, "pear"}, {6, 1, nil}, {2, 0, nil}, {-1, 0, nil}, {99, 99, nil}} {
-		if got := c.At(x.x, x.y); got != x.want {
+		if got := c.TargetAt(x.x, x.y); got != x.want {
 			t.Errorf("a click on %d,%d hits %v, want %v", x.x, x.y, got, x.want)
 		}
 	}
 	c.Clear()
-	if c.At(2, 1) != nil {
+	if c.TargetAt(2, 1) != nil {
 		t.Error("a click target survived Clear")
 	}
 }

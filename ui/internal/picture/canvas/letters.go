@@ -5,9 +5,9 @@ import (
 	"strings"
 )
 
-// LettersHigh is the height in rows of the large letters used for projectors. They are made of half
+// LargeTextHeight is the height in rows of the large letters used for projectors. They are made of half
 // blocks, two pixels per cell.
-const LettersHigh = 4
+const LargeTextHeight = 4
 
 // lettersText is the bitmap font: lines of characters, each followed by their pixels ('#' or '.')
 // in columns of eight.
@@ -16,14 +16,14 @@ const LettersHigh = 4
 var lettersText string
 
 // letter is the bitmap of a character, as rows of equal length.
-type letter [2 * LettersHigh]string
+type letter [2 * LargeTextHeight]string
 
 var letters = readLetters()
 
 func readLetters() map[rune]letter {
 	const column = 8
 	all, lines := map[rune]letter{}, strings.Split(strings.TrimRight(lettersText, "\n"), "\n")
-	for ; len(lines) > 2*LettersHigh; lines = lines[1+2*LettersHigh:] {
+	for ; len(lines) > 2*LargeTextHeight; lines = lines[1+2*LargeTextHeight:] {
 		for i, name := range strings.Fields(lines[0]) {
 			var l letter
 			for y := range l {
@@ -37,9 +37,9 @@ func readLetters() map[rune]letter {
 	return all
 }
 
-// LettersWide returns the width of s in large letters, or 0 if the font lacks any of its
+// LargeTextWidth returns the width of s in large letters, or 0 if the font lacks any of its
 // characters.
-func LettersWide(s string) (w int) {
+func LargeTextWidth(s string) (w int) {
 	for _, r := range s {
 		l, known := letters[r]
 		if !known {
@@ -50,19 +50,19 @@ func LettersWide(s string) (w int) {
 	return max(0, w-1)
 }
 
-// HasLetters reports whether s can be drawn in large letters. On an ASCII screen it cannot.
-func (c *Canvas) HasLetters(s string) bool { return !c.g.ascii && LettersWide(s) > 0 }
+// CanDrawLarge reports whether s can be drawn in large letters. On an ASCII screen it cannot.
+func (c *Canvas) CanDrawLarge(s string) bool { return !c.g.ascii && LargeTextWidth(s) > 0 }
 
-// Letters draws s in large letters, optionally struck out, and returns the x after it.
-func (c *Canvas) Letters(x, y int, s string, st Style, struck bool) int {
-	end := x + LettersWide(s)
+// LargeText draws s in large letters, optionally struck out, and returns the x after it.
+func (c *Canvas) LargeText(x, y int, s string, st Style, struck bool) int {
+	end := x + LargeTextWidth(s)
 	if struck {
 		x, end = x+1, end+2
 		c.HLine(x-1, y+2, end-x+1, "▀", st)
 	}
 	for _, r := range s {
 		l := letters[r]
-		for row := range LettersHigh {
+		for row := range LargeTextHeight {
 			for k := range l[0] {
 				up, low := l[2*row][k] == '#', l[2*row+1][k] == '#'
 				up = up || (struck && row == 2)

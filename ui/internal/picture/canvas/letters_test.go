@@ -7,7 +7,7 @@ import (
 
 func TestLargeLetters(t *testing.T) {
 	c := New(30, 4, Dark(), false)
-	end := c.Letters(0, 0, "apple", Plain, false)
+	end := c.LargeText(0, 0, "apple", Plain, false)
 	want := strings.Join([]string{
 		"                  █",
 		" ▀▀▀▄ █▀▀▀▄ █▀▀▀▄ █ ▄▀▀▀▄",
@@ -21,7 +21,7 @@ func TestLargeLetters(t *testing.T) {
 	if strings.Join(got, "\n") != want || end != 25 {
 		t.Errorf("got width %d:\n%s\nwant width 25:\n%s", end, strings.Join(got, "\n"), want)
 	}
-	if New(9, 9, Dark(), true).HasLetters("a") || c.HasLetters("a漢") {
+	if New(9, 9, Dark(), true).CanDrawLarge("a") || c.CanDrawLarge("a漢") {
 		t.Error("HasLetters = true for an ASCII screen or a character that the font lacks")
 	}
 }
@@ -41,7 +41,7 @@ func TestFontIsWellFormed(t *testing.T) {
 		seen[l] = r
 	}
 	for r := 'a'; r <= 'z'; r++ {
-		if LettersWide(string(r)+strings.ToUpper(string(r))) == 0 {
+		if LargeTextWidth(string(r)+strings.ToUpper(string(r))) == 0 {
 			t.Errorf("%c is missing", r)
 		}
 	}

@@ -14,11 +14,11 @@ func (t *Theme) Lipgloss(s Style) lipgloss.Style {
 	s = t.resolve(s)
 	st := lipgloss.NewStyle().Bold(s.IsBold()).Reverse(s.IsReverse() && !s.isTint()).Underline(s.IsUnderlined())
 	if c := t.paperOf(s); c != nil {
-		st = st.Background(c).Foreground(ansi.Convert256(t.Ink(Plain))) // the terminal's own colour may not suit it
+		st = st.Background(c).Foreground(ansi.Convert256(t.Foreground(Plain))) // the terminal's own colour may not suit it
 	}
 	if c := t.inkOf(s); c != nil {
 		if st.GetReverse() && t.shade != nil { // likewise for the text on a solid fill
-			st = st.Background(ansi.Convert256(t.Ground()))
+			st = st.Background(ansi.Convert256(t.Background()))
 		}
 		return st.Foreground(c)
 	}

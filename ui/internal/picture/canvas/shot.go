@@ -16,8 +16,8 @@ type Glyph struct {
 // Row returns the cells of row y.
 func (s *Shot) Row(y int) []Glyph { return s.Cells[y*s.W : (y+1)*s.W] }
 
-// Shoot copies the whole screen into a Shot, reusing its memory.
-func (c *Canvas) Shoot(into *Shot) {
+// Capture copies the whole screen into a Shot, reusing its memory.
+func (c *Canvas) Capture(into *Shot) {
 	into.W, into.H = c.g.w, c.g.h
 	into.Cells = into.Cells[:0]
 	for i := range c.g.cells {

@@ -27,34 +27,34 @@ func Named(name string) *Theme {
 	case "light":
 		return Light()
 	case "contrast":
-		return Contrast()
+		return HighContrast()
 	case "contrast-light":
-		return ContrastLight()
+		return HighContrastLight()
 	case "mono":
 		return Mono()
 	}
 	return nil
 }
 
-// Contrast returns a theme for dark backgrounds and weak projectors, with only the brightest
+// HighContrast returns a theme for dark backgrounds and weak projectors, with only the brightest
 // colours.
-func Contrast() *Theme {
+func HighContrast() *Theme {
 	return Theme{projected: true, shade: mustParseColour("235"),
 		colours: newPalette("255", "255", "226", "202", "120", "229", "147", "184", "225", "42", "135", "247")}.withNewCache()
 }
 
-// ContrastLight is like Contrast, for light backgrounds.
-func ContrastLight() *Theme {
+// HighContrastLight is like HighContrast, for light backgrounds.
+func HighContrastLight() *Theme {
 	return Theme{light: true, projected: true, shade: mustParseColour("255"),
 		colours: newPalette("16", "16", "127", "124", "23", "89", "21", "130", "54", "29", "52", "242")}.withNewCache()
 }
 
-// Sixteen returns t for a terminal with 16 colours, keeping the user's overrides. The colours are
+// With16Colours returns t for a terminal with 16 colours, keeping the user's overrides. The colours are
 // fixed, because the nearest match for a grey is often unreadable. Many such terminals draw bold
 // text in the bright variant of its colour, so the first nodes share neither variant with a
 // meaning. On a light background few colours are readable, and weight and symbols alone show what
 // is selected, new or holding.
-func (t *Theme) Sixteen() *Theme {
+func (t *Theme) With16Colours() *Theme {
 	few := [numRoles]color.Color{
 		nil, nil, nil, ansi.BrightYellow, ansi.BrightRed, ansi.BrightGreen, ansi.BrightYellow,
 		ansi.BrightCyan, ansi.BrightMagenta, ansi.Yellow, ansi.BrightBlue, ansi.Cyan,
@@ -133,16 +133,16 @@ type Theme struct {
 // IsLight reports whether the theme is for a light background.
 func (t *Theme) IsLight() bool { return t.light }
 
-// Ground returns the background colour for exported pictures.
-func (t *Theme) Ground() color.RGBA {
+// Background returns the background colour for exported pictures.
+func (t *Theme) Background() color.RGBA {
 	if t.light {
 		return lightBackground
 	}
 	return darkBackground
 }
 
-// Ink returns the foreground colour of a style in exported pictures.
-func (t *Theme) Ink(s Style) color.RGBA {
+// Foreground returns the foreground colour of a style in exported pictures.
+func (t *Theme) Foreground(s Style) color.RGBA {
 	switch c := t.inkOf(t.resolve(s)); {
 	case c != nil:
 		return color.RGBAModel.Convert(c).(color.RGBA)
@@ -152,12 +152,12 @@ func (t *Theme) Ink(s Style) color.RGBA {
 	return darkForeground
 }
 
-// Paper returns the background colour of a style that is not a solid fill, in exported pictures.
-func (t *Theme) Paper(s Style) color.RGBA {
+// StyleBackground returns the background colour of a style that is not a solid fill, in exported pictures.
+func (t *Theme) StyleBackground(s Style) color.RGBA {
 	if c := t.paperOf(t.resolve(s)); c != nil {
 		return color.RGBAModel.Convert(c).(color.RGBA)
 	}
-	return t.Ground()
+	return t.Background()
 }
 
 // withNewCache returns a copy of t with an empty SGR cache.
@@ -177,8 +177,8 @@ func (t *Theme) SGR(s Style) string {
 	return code
 }
 
-// Bright returns t without grey text, without tints, with stronger lines and with coloured text in bold, for a projector.
-func (t *Theme) Bright() *Theme {
+// ForProjector returns t without grey text, without tints, with stronger lines and with coloured text in bold, for a projector.
+func (t *Theme) ForProjector() *Theme {
 	b := *t
 	b.dims, b.projected, b.boldColours = false, true, t.shade != nil
 	b.colours[Frame], b.colours[Muted], b.colours[Faint] = nil, nil, t.colours[Frame]

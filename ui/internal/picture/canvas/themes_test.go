@@ -109,7 +109,7 @@ func TestThemesHaveContrast(t *testing.T) {
 	for _, name := range []string{"dark", "light", "contrast", "contrast-light"} {
 		theme := Named(name)
 		for s := Frame; s < Faint; s++ {
-			if c := contrastRatio(theme.colours[s], theme.Ground()); c < 4.5 {
+			if c := contrastRatio(theme.colours[s], theme.Background()); c < 4.5 {
 				t.Errorf("%s: %s has a contrast of %.1f:1, want at least 4.5:1", name, roleNames[s-1], c)
 			}
 		}
@@ -131,7 +131,7 @@ func TestSixteenColoursAreReadable(t *testing.T) {
 	for name, must := range map[string][]Style{
 		"dark": {Frame, Muted, Select, Danger, Good, Fresh, Hue0, Hue1, Hue2, Hue3, Hue4}, "light": {Frame, Muted, Select, Danger, Good, Fresh, Hue0, Hue1, Hue2},
 	} {
-		theme, background := Named(name).Sixteen(), 0.0
+		theme, background := Named(name).With16Colours(), 0.0
 		if theme.light {
 			background = 100
 		}
@@ -155,7 +155,7 @@ func TestSixteenColoursAreReadable(t *testing.T) {
 // Even if bold is drawn as bright, the first two hues differ from every meaning.
 func TestSixteenColoursSeparateNodesFromMeanings(t *testing.T) {
 	for _, name := range []string{"dark", "light"} {
-		colours := Named(name).Sixteen().colours
+		colours := Named(name).With16Colours().colours
 		meaning := map[ansi.BasicColor]Style{}
 		for _, s := range []Style{Select, Danger, Good, Fresh} {
 			if c := colours[s]; c != nil {
@@ -175,14 +175,14 @@ func TestSixteenColoursKeepOverrides(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	theme := mine.Sixteen()
+	theme := mine.With16Colours()
 	if got := theme.SGR(Danger); got != "\x1b[38;2;255;135;0m" {
 		t.Errorf("SGR(Danger) = %q, want the user's #ff8700", got)
 	}
 	if got := theme.SGR(Frame); got != "" {
 		t.Errorf("SGR(Frame) = %q, want the default colour, since a grey may become black", got)
 	}
-	if got := Mono().Sixteen().SGR(Danger); got != "" {
+	if got := Mono().With16Colours().SGR(Danger); got != "" {
 		t.Errorf("SGR(Danger) = %q in Mono, want none", got)
 	}
 }
@@ -210,7 +210,7 @@ func TestThemeOverrides(t *testing.T) {
 func TestFaintLinesAreVisibleAndQuiet(t *testing.T) {
 	for _, name := range []string{"dark", "light", "contrast", "contrast-light"} {
 		theme := Named(name)
-		faint, muted := contrastRatio(theme.colours[Faint], theme.Ground()), contrastRatio(theme.colours[Muted], theme.Ground())
+		faint, muted := contrastRatio(theme.colours[Faint], theme.Background()), contrastRatio(theme.colours[Muted], theme.Background())
 		if faint < 2.9 || faint >= muted {
 			t.Errorf("%s: contrast of faint lines = %.1f, want from 2.9 to below the %.1f of muted text", name, faint, muted)
 		}
@@ -218,9 +218,9 @@ func TestFaintLinesAreVisibleAndQuiet(t *testing.T) {
 }
 
 func TestShadeKeepsTextReadableAndYieldsToFewColours(t *testing.T) {
-	for _, theme := range []*Theme{Dark(), Light(), Contrast(), ContrastLight()} {
+	for _, theme := range []*Theme{Dark(), Light(), HighContrast(), HighContrastLight()} {
 		for _, s := range []Style{Plain, Muted, Danger, Good, Hue0, Hue1, Hue2, Hue3, Hue4} {
-			if ratio := contrastRatio(theme.Ink(s), theme.Paper(s.Shade())); ratio < 3.9 {
+			if ratio := contrastRatio(theme.Foreground(s), theme.StyleBackground(s.Shade())); ratio < 3.9 {
 				t.Errorf("role %d on its shade has a contrast of %.1f, want at least 3.9", s, ratio)
 			}
 		}
@@ -228,7 +228,7 @@ func TestShadeKeepsTextReadableAndYieldsToFewColours(t *testing.T) {
 			t.Error("a shaded style has no background")
 		}
 	}
-	for _, theme := range []*Theme{Mono(), Dark().Sixteen(), Light().Sixteen()} {
+	for _, theme := range []*Theme{Mono(), Dark().With16Colours(), Light().With16Colours()} {
 		if got, want := theme.SGR(Hue0.Shade()), theme.SGR(Hue0); got != want {
 			t.Errorf("SGR of a shaded style = %q, want %q", got, want)
 		}

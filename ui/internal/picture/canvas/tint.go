@@ -45,7 +45,7 @@ func (t *Theme) paperOf(s Style) color.Color {
 	case s.isTint() && t.tints[s.Role()] != nil:
 		return t.tints[s.Role()]
 	case s.isTint():
-		return findTint(t.Ink(s.Role()), t.light)
+		return findTint(t.Foreground(s.Role()), t.light)
 	case s.IsShaded():
 		return t.shade
 	}

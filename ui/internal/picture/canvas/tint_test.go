@@ -19,8 +19,8 @@ func TestTintsAreVisibleAndReadable(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			paper := theme.Paper(tint)
-			if text, fill := contrastRatio(theme.Ink(tint), paper), contrastRatio(paper, theme.Ground()); text < 4.5 || fill < 1.3 {
+			paper := theme.StyleBackground(tint)
+			if text, fill := contrastRatio(theme.Foreground(tint), paper), contrastRatio(paper, theme.Background()); text < 4.5 || fill < 1.3 {
 				t.Errorf("colour %d: contrast of the text = %.1f and of the tint %v = %.1f, want at least 4.5 and 1.3", n, text, paper, fill)
 			}
 		}
@@ -28,7 +28,7 @@ func TestTintsAreVisibleAndReadable(t *testing.T) {
 }
 
 func TestTintsAreSolidWithFewColoursAndOnAProjector(t *testing.T) {
-	for _, theme := range []*Theme{Mono(), Dark().Sixteen(), Light().Sixteen(), Dark().Bright(), Light().Bright(), Contrast(), ContrastLight()} {
+	for _, theme := range []*Theme{Mono(), Dark().With16Colours(), Light().With16Colours(), Dark().ForProjector(), Light().ForProjector(), HighContrast(), HighContrastLight()} {
 		if got, want := theme.SGR(Hue0.Reverse().Shade()), theme.SGR(Hue0.Reverse()); got != want {
 			t.Errorf("SGR of a tint = %q, want the solid %q", got, want)
 		}
@@ -38,8 +38,8 @@ func TestTintsAreSolidWithFewColoursAndOnAProjector(t *testing.T) {
 // That holds with 24-bit colours, and with the nearest of the 256.
 func TestTextIsReadableOnTintsAndOnThePanel(t *testing.T) {
 	check := func(theme *Theme, s Style) {
-		for _, paper := range []color.Color{theme.Paper(s), ansi.Convert256(theme.Paper(s))} {
-			if c := contrastRatio(theme.Ink(s), paper); c < 4.5 {
+		for _, paper := range []color.Color{theme.StyleBackground(s), ansi.Convert256(theme.StyleBackground(s))} {
+			if c := contrastRatio(theme.Foreground(s), paper); c < 4.5 {
 				t.Errorf("style %#x has a contrast of %.1f on %v, want at least 4.5", s, c, paper)
 			}
 		}
@@ -55,7 +55,7 @@ func TestNodesHaveDifferentTints(t *testing.T) {
 	for _, theme := range []*Theme{Dark(), Light()} {
 		owners := map[ansi.IndexedColor]Style{}
 		for hue := Hue0; hue <= Hue4; hue++ {
-			tint := ansi.Convert256(theme.Paper(hue.Reverse().Shade()))
+			tint := ansi.Convert256(theme.StyleBackground(hue.Reverse().Shade()))
 			if other, isTaken := owners[tint]; isTaken {
 				t.Errorf("%s and %s have the tint %d", roleNames[other-1], roleNames[hue-1], tint)
 			}
@@ -78,7 +78,7 @@ func TestWarningsFollowTheUsersAccentUnlessTheyHaveAColour(t *testing.T) {
 		for _, colour := range c.colours {
 			theme, _ = theme.With(colour[0], colour[1])
 		}
-		if got, few := theme.SGR(Fresh), theme.Sixteen().SGR(Fresh); got != c.want || few != c.want {
+		if got, few := theme.SGR(Fresh), theme.With16Colours().SGR(Fresh); got != c.want || few != c.want {
 			t.Errorf("%v: SGR(Fresh) = %q, and with 16 colours %q, want %q", c.colours, got, few, c.want)
 		}
 	}
@@ -92,7 +92,7 @@ func TestTextOnAFixedBackgroundHasAFixedColour(t *testing.T) {
 	}
 	themes := map[string]*Theme{"a user's": own}
 	for _, name := range Themes() {
-		themes[name], themes[name+", bright"] = Named(name), Named(name).Bright()
+		themes[name], themes[name+", bright"] = Named(name), Named(name).ForProjector()
 	}
 
 	var unset color.Color = lipgloss.NoColor{}

@@ -12,14 +12,14 @@ func (l *layout) placeColumns() {
 		widths[i] = l.s.columnWidth(l.r, i)
 		even, sum = max(even, widths[i]), sum+widths[i]
 	}
-	if even*len(widths) <= l.r.Even {
+	if even*len(widths) <= l.r.EqualColumnsLimit {
 		for i := range widths {
 			widths[i] = even
 		}
 		sum = even * len(widths)
 	}
-	available, fold, narrow := l.w-l.gridX-2-l.r.Edge-l.r.Sign, 0, l.r.Text(foldedHeading(max(10, l.s.earlier+len(widths))))+l.r.Edge+2*l.r.Sign
-	for ; fold < len(widths)-1 && (sum > available || fold == 1 || (fold == 0 && l.s.earlier > 0) || (l.size.inline && sum > available-l.r.Door && l.s.isUnusedColumn(fold))); fold++ { // folding a single column gains nothing
+	available, fold, narrow := l.w-l.gridX-2-l.r.Edge-l.r.BracketWidth, 0, l.r.Text(foldedHeading(max(10, l.s.earlier+len(widths))))+l.r.Edge+2*l.r.BracketWidth
+	for ; fold < len(widths)-1 && (sum > available || fold == 1 || (fold == 0 && l.s.earlier > 0) || (l.size.inline && sum > available-l.r.MinInboxWidth && l.s.isUnusedColumn(fold))); fold++ { // folding a single column gains nothing
 		sum -= widths[fold]
 		if fold == 0 {
 			sum += narrow
@@ -34,7 +34,7 @@ func (l *layout) placeColumns() {
 		l.slots = append(l.slots, slot{i, i + 1, x, widths[i]})
 		x += widths[i]
 	}
-	l.gridWidth = max(x-l.gridX+1+l.r.Edge+l.r.Sign, l.r.Text("nothing here")+2)
+	l.gridWidth = max(x-l.gridX+1+l.r.Edge+l.r.BracketWidth, l.r.Text("nothing here")+2)
 }
 
 // isUnusedColumn reports whether column c stays empty for the whole run. In the smallest size such
@@ -64,7 +64,7 @@ func (s *Scene) columnWidth(r *Ruler, c int) int {
 			}
 		}
 	}
-	return w + r.Edge + 2*r.Sign
+	return w + r.Edge + 2*r.BracketWidth
 }
 
 // markedText returns the value, followed by ✓ if the host knows that it is decided.
@@ -91,7 +91,7 @@ func (p *Plan) Column(c int) int {
 // Folded reports whether the oldest columns had to be folded into one.
 func (p *Plan) Folded() bool { return len(p.slots) > 0 && p.slots[0].isFolded() }
 
-// Whole reports whether all columns of the run fit side by side.
-func (p *Plan) Whole() bool {
-	return !p.Folded() && !slices.ContainsFunc(p.Placed, func(t Placed) bool { return t.What == Lane && t.X+t.W > p.W })
+// FitsAllColumns reports whether all columns of the run fit side by side.
+func (p *Plan) FitsAllColumns() bool {
+	return !p.Folded() && !slices.ContainsFunc(p.Placed, func(t Placed) bool { return t.Kind == Lane && t.X+t.W > p.W })
 }

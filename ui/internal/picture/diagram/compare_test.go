@@ -33,7 +33,7 @@ func TestCompareIsSymmetric(t *testing.T) {
 		one, two := play(p.Script), play(twin.Script)
 		calls := [2]func(string) string{diagram.Measure(one).ShortName, diagram.Measure(two).ShortName}
 		for _, m := range timeline.Moments(one, two) {
-			left, right := narrate.Side{Line: one[:m.At[0]+1], Call: calls[0]}, narrate.Side{Line: two[:m.At[1]+1], Call: calls[1]}
+			left, right := narrate.Side{Line: one[:m.At[0]+1], NameValue: calls[0]}, narrate.Side{Line: two[:m.At[1]+1], NameValue: calls[1]}
 			a, b := narrate.Compare([2]narrate.Side{left, right}), narrate.Compare([2]narrate.Side{right, left})
 			if a.Question != b.Question || a.Answers[0].Word != b.Answers[1].Word || a.Answers[1].Word != b.Answers[0].Word {
 				t.Errorf("%s beside %s at %v: %q, and the other way round %q", p.Name, twin.Name, m.At, a.Question, b.Question)

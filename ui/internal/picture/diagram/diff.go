@@ -18,48 +18,50 @@ func (s *Scene) markDifferences(o *Scene) {
 }
 
 // markDifferentDecisions compares the decided values at the foot of each column with those of the same column in
-// scene o. It sets Apart on the values that differ.
+// scene o. It sets Differs on the values that differ.
 func (s *Scene) markDifferentDecisions(o *Scene) {
 	for i := range s.Cols {
 		column := &s.Cols[i]
-		var others []Settled
+		var others []FooterEntry
 		if k := slices.IndexFunc(o.Cols, func(other Column) bool { return other.Key == column.Key }); k >= 0 {
 			others = o.Cols[k].Foot
 		}
 
 		for j := range column.Foot {
 			f := &column.Foot[j]
-			f.Apart = !slices.ContainsFunc(others, func(other Settled) bool { return other.Text == f.Text && other.Gone == f.Gone })
+			f.Differs = !slices.ContainsFunc(others, func(other FooterEntry) bool { return other.Text == f.Text && other.Gone == f.Gone })
 		}
 	}
 }
 
-// markDifferentCells compares a host's row with its counterpart in scene o. It sets Apart on each value and each
+// markDifferentCells compares a host's row with its counterpart in scene o. It sets Differs on each value and each
 // wall (a bound, such as a promise) that has no identical match there. Columns are compared by key, because the
 // scenes may number them differently.
 func (s *Scene) markDifferentCells(row *Row, o *Scene, counterpart *Row) {
 	for i := range row.Held {
 		value := &row.Held[i]
 		isMatch := func(other Held) bool { return s.Cols[value.Col].Key == o.Cols[other.Col].Key && value.looksLike(other) }
-		value.Apart = !slices.ContainsFunc(counterpart.Held, isMatch)
+		value.Differs = !slices.ContainsFunc(counterpart.Held, isMatch)
 	}
 
 	for i := range row.Walls {
 		wall := &row.Walls[i]
 		isMatch := func(other Wall) bool { return s.columnKey(wall.At) == o.columnKey(other.At) && wall.looksLike(other) }
-		wall.Apart = !slices.ContainsFunc(counterpart.Walls, isMatch)
+		wall.Differs = !slices.ContainsFunc(counterpart.Walls, isMatch)
 	}
 }
 
 // looksLike reports whether two values in the grid have the same text and status. A value may be in memory only
-// (Volatile), forgotten (Gone) or still in flight (Coming).
+// (Volatile), forgotten (Gone) or still in flight (InFlight).
 func (h Held) looksLike(other Held) bool {
-	return h.Text == other.Text && h.Volatile == other.Volatile && h.Gone == other.Gone && h.Coming == other.Coming
+	return h.Text == other.Text && h.Volatile == other.Volatile && h.Gone == other.Gone && h.InFlight == other.InFlight
 }
 
-// looksLike reports whether two walls, such as promises, have the same status. A wall may be in memory only (Soft)
-// or not enforced (Open).
-func (w Wall) looksLike(other Wall) bool { return w.Soft == other.Soft && w.Open == other.Open }
+// looksLike reports whether two walls, such as promises, have the same status. A wall may be in memory only (Volatile)
+// or not enforced (IsRuleOff).
+func (w Wall) looksLike(other Wall) bool {
+	return w.Volatile == other.Volatile && w.IsRuleOff == other.IsRuleOff
+}
 
 // markDifferentTexts adds a mark to the phrases and messages of a row that its counterpart lacks.
 func (r *Row) markDifferentTexts(counterpart *Row) {
@@ -70,9 +72,9 @@ func (r *Row) markDifferentTexts(counterpart *Row) {
 		}
 	}
 
-	for i := range r.Mail {
-		m := &r.Mail[i]
-		if m.Text != "" && !slices.ContainsFunc(counterpart.Mail, func(other Mail) bool { return other.Text == m.Text }) {
+	for i := range r.Inbox {
+		m := &r.Inbox[i]
+		if m.Text != "" && !slices.ContainsFunc(counterpart.Inbox, func(other InboxEntry) bool { return other.Text == m.Text }) {
 			m.Text = differsMark + m.Text
 			m.Short = differsMark + m.Short
 		}

@@ -9,9 +9,9 @@
 //
 //	axis := diagram.Measure(line)                       // once per run
 //	s := diagram.Of(&diagram.View{World: w, Axis: axis})  // once per step
-//	plan := s.Place(cells.Ruler, w, h, diagram.Stage{}) // once per size
+//	plan := s.Place(cells.Ruler, w, h, diagram.SharedLayout{}) // once per size
 //	cells.Draw(canvas, plan, nil)
 //
-// Time is the second picture: a sequence diagram with one lane per host. cells.Diagram and
+// Sequence is the second picture: a sequence diagram with one lane per host. cells.Diagram and
 // vector.Writer draw it, with time running down or to the right.
 package diagram

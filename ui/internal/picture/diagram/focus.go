@@ -11,11 +11,11 @@ import (
 // addRejectedOrLost shows, for the last step only, the value that a host rejected or lost, in the
 // column that it was meant for or came from.
 func (sb *builder) addRejectedOrLost(x *Row) {
-	g := &sb.Point
+	g := &sb.Focus
 	if (g.From == "" && !g.Lost) || !slices.Contains(x.Nodes, g.Node) {
 		return
 	}
-	h := Held{Col: sb.columnIndex(cmp.Or(g.From, g.Key)), Text: sb.axis.trimAffixes(sb.p.Named(g.Held)), New: true, Coming: !g.Lost, Gone: g.Lost, lost: g.Lost}
+	h := Held{Col: sb.columnIndex(cmp.Or(g.From, g.Key)), Text: sb.axis.trimAffixes(sb.p.Named(g.Held)), New: true, InFlight: !g.Lost, Gone: g.Lost, lost: g.Lost}
 	if h.Col >= 0 && h.Text != "" && !slices.ContainsFunc(x.Held, func(o Held) bool { return o.Col == h.Col }) {
 		x.Held = append(x.Held, h)
 	}
@@ -28,9 +28,9 @@ func (s *Scene) shouldEmphasize(t *Placed) bool {
 	rejectedColumn := focus.From // the column of a value that the step has rejected, or ""
 
 	switch {
-	case focus.Kind == narrate.OnlyTime: // nothing has happened, except that time has passed
+	case focus.Kind == narrate.GistTimeOnly: // nothing has happened, except that time has passed
 		return false
-	case focus.Kind == narrate.MovesWall:
+	case focus.Kind == narrate.GistBoundMoved:
 		return s.isInFocusRow(t) && t.isWall() && t.New
 	case rejectedColumn != "": // emphasize the value, and the wall that has stopped it
 		return s.isInFocusRow(t) && (t.isWall() || t.isValueInColumn(rejectedColumn))
@@ -41,13 +41,13 @@ func (s *Scene) shouldEmphasize(t *Placed) bool {
 	}
 }
 
-// isWall reports whether t draws a Wall, such as an acceptor's promise. Such elements have the kind Edge.
-func (t *Placed) isWall() bool { return t.What == Edge }
+// isWall reports whether t draws a Wall, such as an acceptor's promise. Such elements have the kind WallEdge.
+func (t *Placed) isWall() bool { return t.Kind == WallEdge }
 
 // isValueInColumn reports whether t draws a value in the grid's column with the given key.
 func (t *Placed) isValueInColumn(key string) bool {
 	hasColumn := t.Col >= 0
-	return t.What == Value && hasColumn && t.Key == key
+	return t.Kind == Value && hasColumn && t.Key == key
 }
 
 // shouldEmphasizeForValue reports whether an element of the grid should be emphasized after a step that is about
@@ -57,7 +57,7 @@ func (s *Scene) shouldEmphasizeForValue(element *Placed) bool {
 	isInFocusColumn := element.Key == focus.Key
 
 	// A decision, or any other step that belongs to no single node, emphasizes the value in all rows.
-	isDecision := focus.Kind == narrate.Settles
+	isDecision := focus.Kind == narrate.GistDecision
 	if isDecision || focus.Node == "" {
 		return isInFocusColumn && s.isPartOfFocusValue(element)
 	}
@@ -65,7 +65,7 @@ func (s *Scene) shouldEmphasizeForValue(element *Placed) bool {
 	// A step of one node emphasizes the value where the node's row crosses the column.
 	focusRow := &s.Rows[s.rowOf(focus.Node)]
 	if focusRow.occupiesColumn(s.columnIndex(focus.Key)) {
-		isValue := element.What == Value
+		isValue := element.Kind == Value
 		return s.isInFocusRow(element) && isInFocusColumn && isValue
 	}
 
@@ -80,9 +80,9 @@ func (s *Scene) showsFocusNode(t *Placed) bool {
 		return false
 	}
 
-	isStatusText := t.What == Saying
-	isInGrid := s.Rows[t.Row].Lies
-	return t.What == Frame || t.What == Lane || t.What == Name || (isStatusText && !isInGrid)
+	isStatusText := t.Kind == StatusText
+	isInGrid := s.Rows[t.Row].InGrid
+	return t.Kind == Frame || t.Kind == Lane || t.Kind == Name || (isStatusText && !isInGrid)
 }
 
 // isInFocusRow reports whether element t is in the row of the node that the last step is about.
@@ -93,9 +93,9 @@ func (s *Scene) isInFocusRow(t *Placed) bool {
 // isPartOfFocusValue reports whether an element of the grid helps to show the value that the last step is about.
 // The caller has checked that the element is in that value's column.
 func (s *Scene) isPartOfFocusValue(element *Placed) bool {
-	switch element.What {
+	switch element.Kind {
 	case Value: // a node's copy, which counts only once the node has stored it
-		isInFlight := element.Held.Coming
+		isInFlight := element.Held.InFlight
 		return !isInFlight && element.Text == s.focusValue
 	case Star: // the label below the column, which names the decided value
 		return element.Text == s.focusValue
@@ -107,9 +107,9 @@ func (s *Scene) isPartOfFocusValue(element *Placed) bool {
 
 // isNamed reports whether t heads or frames a row or column that the narration mentions.
 func (s *Scene) isNamed(t *Placed) bool {
-	switch t.What {
-	case Head:
-		return t.Col >= 0 && s.Cols[t.Col].Speaks
+	switch t.Kind {
+	case ColumnHeading:
+		return t.Col >= 0 && s.Cols[t.Col].IsMentioned
 	case Frame, Lane, Name:
 		return t.Row >= 0 && slices.ContainsFunc(s.Rows[t.Row].Nodes, func(id engine.NodeID) bool { return slices.Contains(s.named, id) })
 	}

@@ -8,23 +8,23 @@ import (
 	"synod/engine/timeline"
 )
 
-// Eyes restricts a scene to one node's local view (the fog): its own state, and the last messages
+// LocalView restricts a scene to what one node can know (the fog): its own state, and the last messages
 // that it exchanged with the others.
-type Eyes struct {
+type LocalView struct {
 	Node  engine.NodeID
 	Sight *timeline.Sight // nil: show nothing about the other nodes
 }
 
-// hides reports whether the state of node id is outside the local view. A nil Eyes hides nothing.
-func (e *Eyes) hides(id engine.NodeID) bool { return e != nil && e.Node != id }
+// hides reports whether the state of node id is outside the local view. A nil LocalView hides nothing.
+func (e *LocalView) hides(id engine.NodeID) bool { return e != nil && e.Node != id }
 
 // visibleKeys returns the column keys in use: all of them, or in a local view those that the
 // viewing node knows.
 func (sb *builder) visibleKeys() (keys []string) {
-	if sb.Eyes == nil {
+	if sb.LocalView == nil {
 		return sb.now.keys
 	}
-	st := sb.sys.Role(sb.Eyes.Node).Strip
+	st := sb.sys.Role(sb.LocalView.Node).Strip
 	if st == nil {
 		return nil
 	}
@@ -35,10 +35,10 @@ func (sb *builder) visibleKeys() (keys []string) {
 			keys = append(keys, k)
 		}
 	}
-	for _, c := range sb.now.cells[sb.Eyes.Node] {
+	for _, c := range sb.now.cells[sb.LocalView.Node] {
 		add(c.Key)
 	}
-	for _, k := range marksOf(sb.World.Node(sb.Eyes.Node), st) {
+	for _, k := range marksOf(sb.World.Node(sb.LocalView.Node), st) {
 		if !k.Behind {
 			add(k.Key)
 		}
@@ -51,25 +51,25 @@ func (sb *builder) visibleKeys() (keys []string) {
 func (sb *builder) addLastMessages(x *Row, id engine.NodeID) {
 	x.Up = true
 	if st := sb.sys.Role(id).Strip; st != nil {
-		x.Lies, x.Apart, x.Dark = true, x.Apart || st.Apart, true
+		x.InGrid, x.IsNonVoting, x.IsHidden = true, x.IsNonVoting || st.Apart, true
 	}
-	if sb.sys.HostOf(id) == sb.sys.HostOf(sb.Eyes.Node) {
+	if sb.sys.HostOf(id) == sb.sys.HostOf(sb.LocalView.Node) {
 		x.Up = sb.World.Up(id)
 		return
 	}
-	if sb.Eyes.Sight == nil {
+	if sb.LocalView.Sight == nil {
 		x.Words = []Word{{Text: "?"}}
 		return
 	}
 	if slices.Equal(x.Words, nothingReceived) { // another node on this host may have sent something
 		x.Words = nil
 	}
-	if w := timeline.With(sb.Eyes.Sight.Heard, id); w != nil {
+	if w := timeline.With(sb.LocalView.Sight.Heard, id); w != nil {
 		x.Words = append(x.Words, Word{Text: "? said " + sb.formatExchange(w)})
 	} else if len(x.Words) == 0 {
 		x.Words = append(x.Words, nothingReceived...)
 	}
-	if w := timeline.With(sb.Eyes.Sight.Told, id); w != nil {
+	if w := timeline.With(sb.LocalView.Sight.Told, id); w != nil {
 		x.Words = append(x.Words, Word{Text: "was sent " + sb.formatExchange(w)})
 	}
 }

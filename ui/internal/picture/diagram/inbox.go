@@ -23,7 +23,7 @@ func (sb *builder) fillInboxes() {
 	}
 
 	for i := range sb.s.Rows {
-		slices.SortStableFunc(sb.s.Rows[i].Mail, func(a, b Mail) int { return a.sortKey() - b.sortKey() })
+		slices.SortStableFunc(sb.s.Rows[i].Inbox, func(a, b InboxEntry) int { return a.sortKey() - b.sortKey() })
 	}
 }
 
@@ -47,39 +47,39 @@ func (sb *builder) wasJustSent(e engine.Envelope) bool {
 }
 
 // newMail returns the inbox entry for a message in flight, labelled with the name of its sender.
-func (sb *builder) newMail(e engine.Envelope, sender, receiver *Row) Mail {
+func (sb *builder) newMail(e engine.Envelope, sender, receiver *Row) InboxEntry {
 	fullLabel, shortLabel := sb.messageLabel(e.Message)
 	delivery := e.Choice(engine.DeliverMsg)
 	isLinkCut := sb.World.Cut(sb.sys.HostOf(e.From), sb.sys.HostOf(e.To))
 
-	return Mail{
-		Text:    sender.Name + " " + fullLabel,
-		Short:   sender.Name + " " + shortLabel,
-		New:     sb.wasJustSent(e),
-		Message: e.Message,
-		Next:    delivery == sb.Next,
-		Stuck:   !receiver.Up || isLinkCut,
-		Choice:  delivery,
+	return InboxEntry{
+		Text:      sender.Name + " " + fullLabel,
+		Short:     sender.Name + " " + shortLabel,
+		New:       sb.wasJustSent(e),
+		Message:   e.Message,
+		Next:      delivery == sb.Next,
+		IsBlocked: !receiver.Up || isLinkCut,
+		Choice:    delivery,
 	}
 }
 
 // addMail adds a message to the row's inbox. Messages that look the same share one entry, which counts the others
-// in Twins. That entry holds the selected (Next) message if there is one, and otherwise the newest.
-func (r *Row) addMail(m Mail) {
-	twin := slices.IndexFunc(r.Mail, func(other Mail) bool { return other.Text == m.Text })
+// in Duplicates. That entry holds the selected (Next) message if there is one, and otherwise the newest.
+func (r *Row) addMail(m InboxEntry) {
+	twin := slices.IndexFunc(r.Inbox, func(other InboxEntry) bool { return other.Text == m.Text })
 	switch {
 	case twin < 0:
-		r.Mail = append(r.Mail, m)
-	case r.Mail[twin].Next && !m.Next:
-		r.Mail[twin].Twins++
+		r.Inbox = append(r.Inbox, m)
+	case r.Inbox[twin].Next && !m.Next:
+		r.Inbox[twin].Duplicates++
 	default:
-		m.Twins = r.Mail[twin].Twins + 1
-		r.Mail[twin] = m
+		m.Duplicates = r.Inbox[twin].Duplicates + 1
+		r.Inbox[twin] = m
 	}
 }
 
 // sortKey returns the position of a message in its inbox; lower comes first.
-func (m *Mail) sortKey() int {
+func (m *InboxEntry) sortKey() int {
 	switch {
 	case m.Next:
 		return -1 << 21
@@ -138,10 +138,10 @@ func (sb *builder) messageLabel(e *engine.Message) (full, short string) {
 // addIncomingValues previews the values that messages in the inbox would write, in columns that are
 // still empty.
 func (sb *builder) addIncomingValues(x *Row) {
-	if !x.Up || !x.Lies {
+	if !x.Up || !x.InGrid {
 		return
 	}
-	for _, e := range x.Mail {
+	for _, e := range x.Inbox {
 		if e.Message == nil {
 			continue
 		}
@@ -151,7 +151,7 @@ func (sb *builder) addIncomingValues(x *Row) {
 		}
 		for _, c := range st.Lands(e.Message) {
 			h := Held{Col: sb.columnIndex(c.Key), Text: sb.axis.trimAffixes(sb.p.Named(narrate.Cell(sb.strip, c))),
-				Coming: true, Message: e.Message}
+				InFlight: true, Message: e.Message}
 			if h.Text != "" && h.Col >= 0 && !slices.ContainsFunc(x.Held, func(o Held) bool { return o.Col == h.Col }) {
 				x.Held = append(x.Held, h)
 			}
@@ -159,8 +159,8 @@ func (sb *builder) addIncomingValues(x *Row) {
 	}
 }
 
-// Ordered sorts choices in place by the row of their actor, and returns them.
-func Ordered(w *engine.World, all []engine.Choice) []engine.Choice {
+// SortByRow sorts choices in place by the row of their actor, and returns them.
+func SortByRow(w *engine.World, all []engine.Choice) []engine.Choice {
 	if len(all) < 2 {
 		return all
 	}
@@ -180,9 +180,9 @@ func (sb *builder) actorRow(c engine.Choice) int {
 	})
 }
 
-// About returns the index of the column in which message m would write a value or set a bound, or
+// FindColumn returns the index of the column in which message m would write a value or set a bound, or
 // -1 if there is none.
-func (s *Scene) About(m *engine.Message) int {
+func (s *Scene) FindColumn(m *engine.Message) int {
 	st := s.sys.Role(m.To).Strip
 	if st == nil || st.Lands == nil {
 		return -1

@@ -4,57 +4,57 @@ import (
 	"strconv"
 )
 
-// Place lays the scene out within w by h, in the most spacious Size that fits and that the stage
+// Place lays the scene out within w by h, in the most spacious Density that fits and that the shared layout
 // allows. The plan is taller than h if even the smallest size does not fit.
-func (s *Scene) Place(r *Ruler, w, h int, on Stage) *Plan {
-	for size := max(0, on.Size); ; size++ {
+func (s *Scene) Place(r *Ruler, w, h int, on SharedLayout) *Plan {
+	for size := max(0, on.Density); ; size++ {
 		p := s.layOut(r, w, size, on)
-		if p.H > h && (on.Top > 0 || on.Tall != nil) { // space reserved for other steps must not push content out
-			p = s.layOut(r, w, size, Stage{})
+		if p.H > h && (on.Top > 0 || on.RowHeights != nil) { // space reserved for other steps must not push content out
+			p = s.layOut(r, w, size, SharedLayout{})
 		}
-		if p.H <= h || size >= Least {
+		if p.H <= h || size >= Densest {
 			return p.Plan
 		}
 	}
 }
 
-// Settle returns the Stage shared by the scenes of a run at width w, where scene i may be height(i)
+// ChooseSharedLayout returns the layout shared by the scenes of a run at width w, where scene i may be height(i)
 // tall. It picks the most spacious size that fits nine in ten scenes.
-func Settle(r *Ruler, w int, all []*Scene, height func(i int) int) Stage {
-	var count [Least + 1]int
+func ChooseSharedLayout(r *Ruler, w int, all []*Scene, height func(i int) int) SharedLayout {
+	var count [Densest + 1]int
 	plans := make([]*Plan, len(all))
 	for i, s := range all {
-		plans[i] = s.Place(r, w, height(i), Stage{})
-		count[plans[i].Size]++
+		plans[i] = s.Place(r, w, height(i), SharedLayout{})
+		count[plans[i].Density]++
 	}
-	on := Stage{}
-	for fit := 0; on.Size <= Least; on.Size++ {
-		fit += count[on.Size]
+	on := SharedLayout{}
+	for fit := 0; on.Density <= Densest; on.Density++ {
+		fit += count[on.Density]
 		if fit*10 >= len(all)*9 {
 			break
 		}
 	}
 	for i, s := range all {
 		p := plans[i]
-		if p.Size != on.Size {
-			p = s.layOut(r, w, on.Size, Stage{}).Plan
+		if p.Density != on.Density {
+			p = s.layOut(r, w, on.Density, SharedLayout{}).Plan
 		}
 		if p.H > height(i) {
 			continue
 		}
 		on.Top = max(on.Top, p.Top)
-		for k, tall := range p.Tall {
-			if k >= len(on.Tall) {
-				on.Tall = append(on.Tall, 0)
+		for k, tall := range p.RowHeights {
+			if k >= len(on.RowHeights) {
+				on.RowHeights = append(on.RowHeights, 0)
 			}
-			on.Tall[k] = max(on.Tall[k], tall)
+			on.RowHeights[k] = max(on.RowHeights[k], tall)
 		}
 	}
 	return on
 }
 
-// Tall returns the height of the scene at width w and size n.
-func (s *Scene) Tall(r *Ruler, w int, n Size) int { return s.layOut(r, w, n, Stage{}).H }
+// Height returns the height of the scene at width w and size n.
+func (s *Scene) Height(r *Ruler, w int, n Density) int { return s.layOut(r, w, n, SharedLayout{}).H }
 
 // layout holds the working state while a Plan is built.
 type layout struct {
@@ -79,26 +79,26 @@ func (sl *slot) isFolded() bool { return sl.to-sl.from > 1 }
 // layOut lays the scene out at the given width and size, whatever height results. From the top, it has the rows of
 // text, the grid of nodes, and a description of any partition. stage has lower bounds for the grid's position and
 // for the heights of its rows.
-func (s *Scene) layOut(r *Ruler, width int, size Size, stage Stage) *layout {
-	l := &layout{Plan: &Plan{Size: size, W: width, Scene: s}, r: r, s: s, size: sizes[size], w: width}
+func (s *Scene) layOut(r *Ruler, width int, size Density, stage SharedLayout) *layout {
+	l := &layout{Plan: &Plan{Density: size, W: width, Scene: s}, r: r, s: s, size: sizes[size], w: width}
 	l.divideWidth()
 
 	l.texts = make([]textBlock, len(s.Rows)) // filled by measureRow
-	l.Tall = make([]int, len(s.Rows))        // the height of each row
+	l.RowHeights = make([]int, len(s.Rows))  // the height of each row
 	for i := range s.Rows {
-		l.Tall[i] = l.measureRow(i)
-		if isInGrid := s.Rows[i].Lies; isInGrid && i < len(stage.Tall) {
-			l.Tall[i] = max(l.Tall[i], stage.Tall[i])
+		l.RowHeights[i] = l.measureRow(i)
+		if isInGrid := s.Rows[i].InGrid; isInGrid && i < len(stage.RowHeights) {
+			l.RowHeights[i] = max(l.RowHeights[i], stage.RowHeights[i])
 		}
 	}
 
 	l.Top = l.placeTextRows(0)
 	y := l.placeGrid(max(l.Top, stage.Top))
-	if partitionText := s.Parts; partitionText != "" {
+	if partitionText := s.Partition; partitionText != "" {
 		const outsideGrid = -1
-		textWidth := r.Say
+		textWidth := r.ProseWidth
 		for _, line := range Wrap(textWidth, partitionText, width-2*r.Margin) {
-			l.add(Placed{What: Saying, X: r.Margin, Y: y, W: textWidth(line), H: r.Line, Text: line, Row: outsideGrid, Col: outsideGrid})
+			l.add(Placed{Kind: StatusText, X: r.Margin, Y: y, W: textWidth(line), H: r.Line, Text: line, Row: outsideGrid, Col: outsideGrid})
 			y += r.Line
 		}
 	}
@@ -107,8 +107,8 @@ func (s *Scene) layOut(r *Ruler, width int, size Size, stage Stage) *layout {
 	// Mark the elements that the last step is about, and those that the narration mentions.
 	for i := range l.Placed {
 		element := &l.Placed[i]
-		element.Point = s.shouldEmphasize(element)
-		element.Named = s.isNamed(element)
+		element.IsFocus = s.shouldEmphasize(element)
+		element.IsMentioned = s.isNamed(element)
 	}
 	return l
 }
@@ -124,7 +124,7 @@ func (l *layout) divideWidth() {
 	l.gridX = ruler.Margin + nameWidth + ruler.Gap - 1
 	l.placeColumns()
 
-	minInboxWidth := ruler.Door
+	minInboxWidth := ruler.MinInboxWidth
 	l.inboxX = l.gridX + l.gridWidth + ruler.Margin
 	l.inboxBelow = l.w-ruler.Margin-l.inboxX < minInboxWidth
 	if l.inboxBelow {
@@ -138,14 +138,14 @@ func (l *layout) placeTextRows(y int) int {
 		return l.placeTextRowsInline(y)
 	}
 	for i := range l.s.Rows {
-		if x := &l.s.Rows[i]; !x.Lies {
+		if x := &l.s.Rows[i]; !x.InGrid {
 			l.placeName(i, y)
 			l.placeText(i, l.r.Margin+l.gridX-l.r.Margin, y)
-			y += l.Tall[i]
+			y += l.RowHeights[i]
 		}
 	}
 	if y > 0 && l.size.padded {
-		y += max(l.r.Air, 1)
+		y += max(l.r.RowPadding, 1)
 	}
 	return y
 }
@@ -155,17 +155,17 @@ func (l *layout) placeTextRowsInline(y int) int {
 	x, tall := l.r.Margin, 0
 	for i := range l.s.Rows {
 		o := &l.s.Rows[i]
-		if o.Lies {
+		if o.InGrid {
 			continue
 		}
-		at := l.r.Text(o.Name) + l.r.Say(" ")
+		at := l.r.Text(o.Name) + l.r.ProseWidth(" ")
 		wide := at + l.texts[i].width()
 		if x > l.r.Margin && (x+wide > l.w-l.r.Margin || l.texts[i].lines > 1) {
 			x, y, tall = l.r.Margin, y+tall, 0
 		}
-		l.add(Placed{What: Name, X: x, Y: y, W: l.r.Text(o.Name), H: l.r.Line, Text: o.Name, Row: i, Col: -1, Node: o.Nodes[0], Hue: o.Hue})
+		l.add(Placed{Kind: Name, X: x, Y: y, W: l.r.Text(o.Name), H: l.r.Line, Text: o.Name, Row: i, Col: -1, Node: o.Nodes[0], Hue: o.Hue})
 		l.placeText(i, x+at, y)
-		x, tall = x+wide+l.r.Gap, max(tall, l.Tall[i])
+		x, tall = x+wide+l.r.Gap, max(tall, l.RowHeights[i])
 		if l.texts[i].lines > 1 {
 			x = l.w
 		}
@@ -180,15 +180,15 @@ func (l *layout) placeGrid(y int) int {
 	ended := false
 	for i := range l.s.Rows {
 		x := &l.s.Rows[i]
-		if !x.Lies {
+		if !x.InGrid {
 			continue
 		}
-		if x.Apart && !ended {
+		if x.IsNonVoting && !ended {
 			ended = true
 			y = l.placeFooter(y)
 		}
 		l.placeHost(i, y)
-		y += l.Tall[i]
+		y += l.RowHeights[i]
 	}
 	if !ended {
 		y = l.placeFooter(y)
@@ -211,26 +211,26 @@ func (l *layout) placeHeadings(y int) int {
 			continue
 		}
 		hasHeading = true
-		at := Placed{What: Head, X: sl.x + l.r.Edge + l.r.Sign, Y: y, W: sl.w - l.r.Edge - l.r.Sign, H: l.r.Line, Text: text, Row: -1, Col: sl.to - 1, Key: c.Key, Hue: l.s.columnHue(sl.to - 1)}
+		at := Placed{Kind: ColumnHeading, X: sl.x + l.r.Edge + l.r.BracketWidth, Y: y, W: sl.w - l.r.Edge - l.r.BracketWidth, H: l.r.Line, Text: text, Row: -1, Col: sl.to - 1, Key: c.Key, Hue: l.s.columnHue(sl.to - 1)}
 		l.add(at)
 		sign := ""
 		switch {
-		case c.Speaks:
+		case c.IsMentioned:
 			sign = "▸"
-		case c.After && i > 0:
+		case c.FollowsLeft && i > 0:
 			sign = "→"
-		case c.Beside && i > 0:
+		case c.IsConcurrent && i > 0:
 			sign = "/"
 		}
 		if sign != "" {
-			l.add(Placed{What: Order, X: sl.x, Y: y, W: l.r.Edge + l.r.Sign - 1, H: l.r.Line, Text: sign, Row: -1, Col: sl.to - 1, Key: c.Key})
+			l.add(Placed{Kind: OrderSign, X: sl.x, Y: y, W: l.r.Edge + l.r.BracketWidth - 1, H: l.r.Line, Text: sign, Row: -1, Col: sl.to - 1, Key: c.Key})
 		}
 	}
 	if !hasHeading {
 		return 0
 	}
-	if x := l.gridX + l.gridWidth + l.r.Margin; l.s.Way != "" && x+l.r.Say(l.s.Way) <= l.w {
-		l.add(Placed{What: Way, X: x, Y: y, W: l.r.Say(l.s.Way), H: l.r.Line, Text: l.s.Way, Row: -1, Col: -1})
+	if x := l.gridX + l.gridWidth + l.r.Margin; l.s.AxisCaption != "" && x+l.r.ProseWidth(l.s.AxisCaption) <= l.w {
+		l.add(Placed{Kind: AxisCaption, X: x, Y: y, W: l.r.ProseWidth(l.s.AxisCaption), H: l.r.Line, Text: l.s.AxisCaption, Row: -1, Col: -1})
 	}
 	return l.r.Line
 }
@@ -242,7 +242,7 @@ func foldedHeading(columns int) string { return "… " + strconv.Itoa(columns) }
 // them.
 func (l *layout) placeFooter(y int) int {
 	most := 0
-	l.Feet = y
+	l.FooterY = y
 	for _, sl := range l.slots {
 		if sl.isFolded() {
 			continue
@@ -250,10 +250,10 @@ func (l *layout) placeFooter(y int) int {
 		col := &l.s.Cols[sl.from]
 		for k, f := range col.Foot {
 			x := sl.x
-			if !l.r.Middle { // align the text, not the star, with the values above
-				x += l.r.Edge + l.r.Sign - l.r.Text("★ ")
+			if !l.r.CentresValues { // align the text, not the star, with the values above
+				x += l.r.Edge + l.r.BracketWidth - l.r.Text("★ ")
 			}
-			l.add(Placed{What: Star, X: x, Y: y + k*l.r.Line, W: sl.w, H: l.r.Line, Text: f.Text, Row: -1, Col: sl.from, Key: col.Key, New: f.New, Gone: f.Gone, Apart: f.Apart})
+			l.add(Placed{Kind: Star, X: x, Y: y + k*l.r.Line, W: sl.w, H: l.r.Line, Text: f.Text, Row: -1, Col: sl.from, Key: col.Key, New: f.New, Gone: f.Gone, Differs: f.Differs})
 			l.placeConnector(sl, sl.from, f.Text, y)
 		}
 		most = max(most, len(col.Foot))
@@ -266,7 +266,7 @@ func (l *layout) placeFooter(y int) int {
 
 func (l *layout) placeName(i, y int) {
 	x := &l.s.Rows[i]
-	l.add(Placed{What: Name, X: l.r.Margin, Y: y, W: l.r.Text(x.Name), H: l.r.Line, Text: x.Name, Row: i, Col: -1, Node: x.Nodes[0], Hue: x.Hue})
+	l.add(Placed{Kind: Name, X: l.r.Margin, Y: y, W: l.r.Text(x.Name), H: l.r.Line, Text: x.Name, Row: i, Col: -1, Node: x.Nodes[0], Hue: x.Hue})
 }
 
 // frameHeight returns the height that a host's frame adds on each side.
@@ -286,9 +286,9 @@ func (l *layout) placeHost(i, y int) {
 	lane := y + (tall-l.r.Lane)/2
 	node := x.Nodes[0]
 	if l.size.framed {
-		l.add(Placed{What: Frame, X: l.gridX, Y: y, W: l.gridWidth, H: tall, Row: i, Col: -1, Node: node})
+		l.add(Placed{Kind: Frame, X: l.gridX, Y: y, W: l.gridWidth, H: tall, Row: i, Col: -1, Node: node})
 	}
-	l.add(Placed{What: Lane, X: l.gridX, Y: lane, W: l.gridWidth, H: l.r.Lane, Row: i, Col: -1, Node: node})
+	l.add(Placed{Kind: Lane, X: l.gridX, Y: lane, W: l.gridWidth, H: l.r.Lane, Row: i, Col: -1, Node: node})
 	l.placeName(i, lane+(l.r.Lane-l.r.Line)/2)
 	l.placeBounds(x, i, y, tall)
 	l.placeValues(x, i, lane)
@@ -306,41 +306,41 @@ func (l *layout) placeBounds(x *Row, i, y, tall int) {
 	for _, sl := range l.slots {
 		shut := true
 		for c := sl.from; c < sl.to; c++ {
-			shut = shut && x.Shut[c]
+			shut = shut && x.Closed[c]
 		}
 		if shut {
-			l.add(Placed{What: Shut, X: sl.x, Y: lane, W: sl.w, H: l.r.Lane, Row: i, Col: sl.to - 1, Node: x.Nodes[0]})
+			l.add(Placed{Kind: ClosedColumn, X: sl.x, Y: lane, W: sl.w, H: l.r.Lane, Row: i, Col: sl.to - 1, Node: x.Nodes[0]})
 		}
 	}
 	for k := range x.Walls {
 		wall := &x.Walls[k]
-		l.add(Placed{What: Edge, X: l.Column(wall.At), Y: y, W: l.r.Edge, H: tall, Row: i, Col: wall.At, Node: x.Nodes[0], Wall: wall, New: wall.New, Apart: wall.Apart})
+		l.add(Placed{Kind: WallEdge, X: l.Column(wall.At), Y: y, W: l.r.Edge, H: tall, Row: i, Col: wall.At, Node: x.Nodes[0], Wall: wall, New: wall.New, Differs: wall.Differs})
 	}
 }
 
 // placeValues places the values that a host holds. A folded slot shows only their count.
 func (l *layout) placeValues(x *Row, i, lane int) {
-	if x.Dark {
+	if x.IsHidden {
 		l.placeUnknown(x, i, lane)
 	}
 	for _, sl := range l.slots {
 		var last *Held
 		n := 0
 		for k := range x.Held {
-			if h := &x.Held[k]; h.Col >= sl.from && h.Col < sl.to && !(sl.isFolded() && h.Coming) {
+			if h := &x.Held[k]; h.Col >= sl.from && h.Col < sl.to && !(sl.isFolded() && h.InFlight) {
 				last = h
 				n++
 			}
 		}
 		if n+x.earlier > 0 && sl.isFolded() {
 			text := "+" + strconv.Itoa(n+x.earlier)
-			l.add(Placed{What: More, X: sl.x + l.r.Edge + l.r.Sign, Y: lane + (l.r.Lane-l.r.Line)/2, W: l.r.Say(text), H: l.r.Line, Text: text, Row: i, Col: -1, Node: x.Nodes[0]})
+			l.add(Placed{Kind: More, X: sl.x + l.r.Edge + l.r.BracketWidth, Y: lane + (l.r.Lane-l.r.Line)/2, W: l.r.ProseWidth(text), H: l.r.Line, Text: text, Row: i, Col: -1, Node: x.Nodes[0]})
 			continue
 		}
 		if last != nil {
 			l.add(Placed{
-				What: Value, X: sl.x + l.r.Edge, Y: lane, W: sl.w - l.r.Edge, H: l.r.Lane, Text: last.Text,
-				Row: i, Col: last.Col, Node: x.Nodes[0], Key: l.s.Cols[last.Col].Key, Held: last, New: last.New, Hue: last.Hue, Apart: last.Apart,
+				Kind: Value, X: sl.x + l.r.Edge, Y: lane, W: sl.w - l.r.Edge, H: l.r.Lane, Text: last.Text,
+				Row: i, Col: last.Col, Node: x.Nodes[0], Key: l.s.Cols[last.Col].Key, Held: last, New: last.New, Hue: last.Hue, Differs: last.Differs,
 			})
 		}
 	}
@@ -349,16 +349,16 @@ func (l *layout) placeValues(x *Row, i, lane int) {
 // placeUnknown puts a "?" in each column of a host that is hidden by the local view.
 func (l *layout) placeUnknown(x *Row, i, lane int) {
 	put := func(at int) {
-		l.add(Placed{What: More, X: at, Y: lane + (l.r.Lane-l.r.Line)/2, W: l.r.Say("?"), H: l.r.Line, Text: "?", Row: i, Col: -1, Node: x.Nodes[0]})
+		l.add(Placed{Kind: More, X: at, Y: lane + (l.r.Lane-l.r.Line)/2, W: l.r.ProseWidth("?"), H: l.r.Line, Text: "?", Row: i, Col: -1, Node: x.Nodes[0]})
 	}
 	n := len(l.Placed)
 	for _, sl := range l.slots {
 		if l.s.Cols[sl.to-1].Head != "" {
-			put(sl.x + l.r.Edge + l.r.Sign)
+			put(sl.x + l.r.Edge + l.r.BracketWidth)
 		}
 	}
 	if len(l.Placed) == n {
-		put(l.gridX + 1 + l.r.Edge + l.r.Sign)
+		put(l.gridX + 1 + l.r.Edge + l.r.BracketWidth)
 	}
 }
 
@@ -367,7 +367,7 @@ func (l *layout) placeUnknown(x *Row, i, lane int) {
 func (l *layout) placeConnector(sl slot, c int, text string, foot int) {
 	from, free := -1, true
 	for _, t := range l.Placed {
-		if t.What != Lane || l.s.Rows[t.Row].Apart {
+		if t.Kind != Lane || l.s.Rows[t.Row].IsNonVoting {
 			continue
 		}
 		if !l.s.Rows[t.Row].holdsValue(c, text) {
@@ -393,19 +393,19 @@ func (l *layout) placeConnectorSegment(sl slot, c int, text string, from, to, fr
 		l.placeConnectorSegment(sl, c, text, to-frame, to, 0, true)
 		return
 	}
-	x := sl.x + l.r.Edge + l.r.Sign + l.r.Text(text)/2
-	if l.r.Middle {
+	x := sl.x + l.r.Edge + l.r.BracketWidth + l.r.Text(text)/2
+	if l.r.CentresValues {
 		x = sl.x + (sl.w+l.r.Edge)/2
 	}
 	if to > from {
-		l.add(Placed{What: Join, X: x, Y: from, W: 1, H: to - from, Row: -1, Col: c, Key: l.s.Cols[c].Key})
+		l.add(Placed{Kind: Join, X: x, Y: from, W: 1, H: to - from, Row: -1, Col: c, Key: l.s.Cols[c].Key})
 	}
 }
 
 // holdsValue reports whether the host holds text in column c, ignoring previews and forgotten values.
 func (r *Row) holdsValue(c int, text string) bool {
 	for _, h := range r.Held {
-		if h.Col == c && h.Text == text && !h.Coming && !h.Gone {
+		if h.Col == c && h.Text == text && !h.InFlight && !h.Gone {
 			return true
 		}
 	}

@@ -2,9 +2,9 @@ package diagram
 
 import "slices"
 
-// Signs returns the legend of a scene: each symbol that occurs in it, with its meaning, least
+// Legend returns the legend of a scene: each symbol that occurs in it, with its meaning, least
 // obvious first. A wall is the line in a node's row that marks a threshold, such as an acceptor's promise.
-func (s *Scene) Signs() (out []string) {
+func (s *Scene) Legend() (out []string) {
 	add := func(sign, meaning string, occurs bool) {
 		if occurs && meaning != "" {
 			out = append(out, sign+" "+meaning)
@@ -17,7 +17,7 @@ func (s *Scene) Signs() (out []string) {
 		if column.hasDecision() {
 			hasDecision = true
 		}
-		if i > 0 && column.Beside {
+		if i > 0 && column.IsConcurrent {
 			hasConcurrent = true
 		}
 	}
@@ -26,8 +26,8 @@ func (s *Scene) Signs() (out []string) {
 	add("█", wallMeaning, s.hasWall(Wall.isDurable))
 	add("║", "promise in memory only", s.hasWall(Wall.isVolatile))
 	add("╎", "not enforced", s.hasWall(Wall.isUnenforced))
-	add("[ ]", "in flight", s.hasValue(func(h Held) bool { return h.Coming }))
-	add("( )", "in memory only", s.hasValue(func(h Held) bool { return h.Volatile && !h.Coming && !h.Gone }))
+	add("[ ]", "in flight", s.hasValue(func(h Held) bool { return h.InFlight }))
+	add("( )", "in memory only", s.hasValue(func(h Held) bool { return h.Volatile && !h.InFlight && !h.Gone }))
 	add("· ·", "forgotten", s.hasValue(func(h Held) bool { return h.Gone }))
 	add("★", starMeaning, hasDecision)
 	add("✓", "known to the node", s.hasValue(func(h Held) bool { return h.Known }))
@@ -41,13 +41,13 @@ func (s *Scene) Signs() (out []string) {
 func (c *Column) hasDecision() bool { return len(c.Foot) > 0 && !c.Foot[0].Gone }
 
 // isDurable reports whether a wall, such as a promise, is enforced and survives a crash. A soft wall does not survive.
-func (w Wall) isDurable() bool { return !w.Soft && !w.isUnenforced() }
+func (w Wall) isDurable() bool { return !w.Volatile && !w.isUnenforced() }
 
 // isVolatile reports whether a wall is enforced but is soft state, which a crash erases.
-func (w Wall) isVolatile() bool { return w.Soft && !w.isUnenforced() }
+func (w Wall) isVolatile() bool { return w.Volatile && !w.isUnenforced() }
 
 // isUnenforced reports whether a wall is open: the rule that enforces it is switched off.
-func (w Wall) isUnenforced() bool { return w.Open }
+func (w Wall) isUnenforced() bool { return w.IsRuleOff }
 
 func (s *Scene) hasWall(matches func(Wall) bool) bool {
 	return slices.ContainsFunc(s.Rows, func(r Row) bool { return slices.ContainsFunc(r.Walls, matches) })

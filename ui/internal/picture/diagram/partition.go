@@ -9,12 +9,12 @@ import (
 	"synod/internal/prose"
 )
 
-// findPartition sets sb.groups if the cut links form a clean partition. It sets Scene.Parts only if
+// findPartition sets sb.groups if the cut links form a clean partition. It sets Scene.Partition only if
 // at least two groups have several hosts; an isolated host is labelled in its own row.
 func (sb *builder) findPartition() {
 	hosts := sb.sys.Hosts()
 	cuts := len(sb.World.Cuts())
-	if cuts == 0 || sb.Eyes != nil {
+	if cuts == 0 || sb.LocalView != nil {
 		return
 	}
 	var groups [][]engine.HostID
@@ -47,17 +47,17 @@ func (sb *builder) findPartition() {
 	}
 	sb.groups = groups
 	if large > 1 {
-		sb.s.Parts = "╳ cut: " + strings.Join(names, " │ ")
+		sb.s.Partition = "╳ cut: " + strings.Join(names, " │ ")
 	}
 }
 
 func (sb *builder) hostName(h engine.HostID) string { return sb.p.NodeName(sb.sys.NodesOn(h)[0]) }
 
-// addCutLabel notes in a row which hosts it is cut off from, unless Scene.Parts already does.
+// addCutLabel notes in a row which hosts it is cut off from, unless Scene.Partition already does.
 func (sb *builder) addCutLabel(x *Row) {
 	host := sb.sys.HostOf(x.Nodes[0])
 	if sb.groups != nil {
-		if alone := slices.ContainsFunc(sb.groups, func(g []engine.HostID) bool { return len(g) == 1 && g[0] == host }); alone && sb.s.Parts == "" {
+		if alone := slices.ContainsFunc(sb.groups, func(g []engine.HostID) bool { return len(g) == 1 && g[0] == host }); alone && sb.s.Partition == "" {
 			x.Words = append(x.Words, Word{Cut: true, Text: "cut off"})
 		}
 		return

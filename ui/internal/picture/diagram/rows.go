@@ -18,16 +18,16 @@ func (sb *builder) buildRows() {
 		if !known {
 			i = len(sb.s.Rows)
 			at[n.Host] = i
-			sb.s.Rows = append(sb.s.Rows, Row{Name: sb.p.NodeName(n.ID), Up: sb.World.Up(n.ID), Shut: make([]bool, len(sb.s.Cols))})
+			sb.s.Rows = append(sb.s.Rows, Row{Name: sb.p.NodeName(n.ID), Up: sb.World.Up(n.ID), Closed: make([]bool, len(sb.s.Cols))})
 		}
 		x := &sb.s.Rows[i]
 		x.Nodes = append(x.Nodes, n.ID)
-		if sb.Eyes.hides(n.ID) {
+		if sb.LocalView.hides(n.ID) {
 			sb.addLastMessages(x, n.ID)
 			continue
 		}
 		if st := sb.sys.Role(n.ID).Strip; st != nil {
-			x.Lies, x.Apart = true, x.Apart || st.Apart
+			x.InGrid, x.IsNonVoting = true, x.IsNonVoting || st.Apart
 			sb.addValues(x, n.ID, st)
 			sb.addWalls(x, n.ID, st)
 		}
@@ -35,7 +35,7 @@ func (sb *builder) buildRows() {
 	}
 	for i := range sb.s.Rows {
 		x := &sb.s.Rows[i]
-		if sb.Eyes == nil {
+		if sb.LocalView == nil {
 			sb.addCutLabel(x)
 		}
 		if sb.Asked != "" && slices.Contains(x.Nodes, sb.Asked) {
@@ -60,7 +60,7 @@ func (sb *builder) addValues(x *Row, id engine.NodeID, st *engine.Strip) {
 		if h.Col < 0 {
 			continue
 		}
-		h.Decided = !h.Gone && !st.Apart && slices.ContainsFunc(sb.s.Cols[h.Col].Foot, func(f Settled) bool { return f.Text == h.Text })
+		h.Decided = !h.Gone && !st.Apart && slices.ContainsFunc(sb.s.Cols[h.Col].Foot, func(f FooterEntry) bool { return f.Text == h.Text })
 		i := slices.IndexFunc(x.Held, func(o Held) bool { return o.Col == h.Col })
 		switch {
 		case i < 0:
@@ -82,7 +82,7 @@ func (sb *builder) addWalls(x *Row, id engine.NodeID, st *engine.Strip) {
 		if (at == 0 && k.Behind) || at < 0 {
 			continue // the bound covers no column yet
 		}
-		w := Wall{At: at, Was: -1, Soft: k.Volatile && !k.Behind, Open: slices.Contains(sb.sys.Config().Off, st.Rule) && st.Rule != ""}
+		w := Wall{At: at, Was: -1, Volatile: k.Volatile && !k.Behind, IsRuleOff: slices.Contains(sb.sys.Config().Off, st.Rule) && st.Rule != ""}
 		if sb.Before != nil {
 			before := marksOf(sb.Before.Node(id), st)
 			w.New = !slices.Contains(before, k)
@@ -90,15 +90,15 @@ func (sb *builder) addWalls(x *Row, id engine.NodeID, st *engine.Strip) {
 				w.Was = sb.markColumn(before[0])
 			}
 		}
-		for i := range min(at, len(x.Shut)) {
-			x.Shut[i] = x.Shut[i] || !w.Open
+		for i := range min(at, len(x.Closed)) {
+			x.Closed[i] = x.Closed[i] || !w.IsRuleOff
 		}
 		x.Walls = append(x.Walls, w)
 	}
 	if st.Shut != nil {
 		for _, key := range st.Shut(sb.World, id) {
 			if i := sb.columnIndex(key); i >= 0 {
-				x.Shut[i] = true
+				x.Closed[i] = true
 			}
 		}
 	}
@@ -119,8 +119,8 @@ func (sb *builder) markColumn(k engine.Mark) (at int) {
 
 // addImplicitWalls adds a wall after shaded columns that have none.
 func (sb *builder) addImplicitWalls(x *Row) {
-	for i := 1; i < len(x.Shut); i++ {
-		if x.Shut[i-1] && !x.Shut[i] && !slices.ContainsFunc(x.Walls, func(w Wall) bool { return w.At >= i }) {
+	for i := 1; i < len(x.Closed); i++ {
+		if x.Closed[i-1] && !x.Closed[i] && !slices.ContainsFunc(x.Walls, func(w Wall) bool { return w.At >= i }) {
 			x.Walls = append(x.Walls, Wall{At: i, Was: -1})
 		}
 	}
@@ -128,7 +128,7 @@ func (sb *builder) addImplicitWalls(x *Row) {
 
 // addStatus adds a node's status phrases to its row.
 func (sb *builder) addStatus(x *Row, id engine.NodeID) {
-	if !x.Up && !x.Lies {
+	if !x.Up && !x.InGrid {
 		return
 	}
 	before := []string{}
@@ -198,7 +198,7 @@ func withEarlierResponses(w *engine.World, id engine.NodeID, text string) string
 func (sb *builder) fieldPhrases(role *engine.Role, node engine.Node) (out []string) {
 	for _, f := range sb.p.Shown(node.Fields()) {
 		listed := len(role.Summary) == 0 || slices.Contains(role.Summary, f.ID)
-		if shown := role.Strip != nil && role.Strip.Has(node, f.ID); shown || !listed || narrate.Empty(f.Text) != f.Text {
+		if shown := role.Strip != nil && role.Strip.Has(node, f.ID); shown || !listed || narrate.DashIfEmpty(f.Text) != f.Text {
 			continue
 		}
 		out = append(out, sb.countsToDots(sb.cleanText(sb.p.FieldName(f.ID)+" "+f.Text)))

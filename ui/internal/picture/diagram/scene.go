@@ -7,36 +7,36 @@ import (
 	"synod/ui/internal/narrate"
 )
 
-// View is the input from which Of builds a Scene. Press, Spare, Asks and Early are only for the network, which embeds it.
+// View is the input from which Of builds a Scene. NumberedChoices, IsObsolete, HasOpenQuestion and HidesVersions are only for the network, which embeds it.
 type View struct {
 	World  *engine.World
 	Before *engine.World // the state before the last step; nil: mark nothing as new
 	Axis   *Axis         // the axis of the whole run; nil: measure World alone
 
-	Press  []engine.Choice              // the choices that have number keys, starting at 1
-	Spare  func(m *engine.Message) bool // reports whether a message is obsolete and only counted; nil: list all
-	Asks   bool                         // a question is open, so counters are not spelled out
-	Early  bool                         // versions are not introduced yet
-	Next   engine.Choice                // the selected or next choice; its message is listed first
-	Order  []engine.NodeID              // the user's order of nodes; nil: the default order
-	Covers bool                         // hide what only an observer knows
-	Quiet  bool                         // hide messages, but preview the values that they carry
-	Speaks []string                     // keys of the columns that the narration mentions
-	Named  []engine.NodeID              // the nodes that the narration mentions
-	Asked  engine.NodeID                // the node that the open question is about; it gets a "?"
-	Point  narrate.Gist                 // the focus of the last step; zero: highlight nothing
-	Beside *engine.World                // a state to mark differences from, or nil
-	Eyes   *Eyes                        // a local view, or nil for the global view
+	NumberedChoices  []engine.Choice              // the choices that have number keys, starting at 1
+	IsObsolete       func(m *engine.Message) bool // reports whether a message is obsolete and only counted; nil: list all
+	HasOpenQuestion  bool                         // a question is open, so counters are not spelled out
+	HidesVersions    bool                         // versions are not introduced yet
+	Next             engine.Choice                // the selected or next choice; its message is listed first
+	Order            []engine.NodeID              // the user's order of nodes; nil: the default order
+	HidesGlobalFacts bool                         // hide what only an observer knows
+	HidesMessages    bool                         // hide messages, but preview the values that they carry
+	MentionedColumns []string                     // keys of the columns that the narration mentions
+	MentionedNodes   []engine.NodeID              // the nodes that the narration mentions
+	Asked            engine.NodeID                // the node that the open question is about; it gets a "?"
+	Focus            narrate.Gist                 // the focus of the last step; zero: highlight nothing
+	Compared         *engine.World                // a state to mark differences from, or nil
+	LocalView        *LocalView                   // a local view, or nil for the global view
 }
 
 // Scene is the content of the picture of a state, in rows and columns but without coordinates.
 type Scene struct {
-	Cols  []Column
-	Rows  []Row
-	Way   string // the caption for the direction of the axis; may be empty
-	Parts string // describes the network partition; may be empty
-	axis  *Axis
-	sys   *engine.System
+	Cols        []Column
+	Rows        []Row
+	AxisCaption string // the caption for the direction of the axis; may be empty
+	Partition   string // describes the network partition; may be empty
+	axis        *Axis
+	sys         *engine.System
 
 	earlier    int // the number of columns before Cols; see maxColumns
 	named      []engine.NodeID
@@ -46,38 +46,38 @@ type Scene struct {
 
 // Column is a position on the axis: a ballot, slot, version or offset.
 type Column struct {
-	Key    string
-	Head   string
-	After  bool // its writer had seen the version to its left
-	Beside bool // it is concurrent with the version to its left
-	Speaks bool // the narration mentions it
-	Foot   []Settled
+	Key          string
+	Head         string
+	FollowsLeft  bool // its writer had seen the version to its left
+	IsConcurrent bool // it is concurrent with the version to its left
+	IsMentioned  bool // the narration mentions it
+	Foot         []FooterEntry
 }
 
-// Settled is an entry below a column: a decided value, or a written value that no host holds any
+// FooterEntry is an entry below a column: a decided value, or a written value that no host holds any
 // more.
-type Settled struct {
-	Text  string
-	New   bool
-	Gone  bool
-	Apart bool // differs in the compared scene
+type FooterEntry struct {
+	Text    string
+	New     bool
+	Gone    bool
+	Differs bool // differs in the compared scene
 }
 
 // Row is a host in the grid, or a text row for a participant that holds no values.
 type Row struct {
-	Name  string
-	Nodes []engine.NodeID // the nodes on the host
-	Up    bool
-	Lies  bool // the row is part of the grid
-	Apart bool // the row is in the grid, but takes no part in decisions
-	Dark  bool // its state is hidden by the local view
-	Hue   int  // see Held.Hue
+	Name        string
+	Nodes       []engine.NodeID // the nodes on the host
+	Up          bool
+	InGrid      bool // the row is part of the grid
+	IsNonVoting bool // the row is in the grid, but takes no part in decisions
+	IsHidden    bool // its state is hidden by the local view
+	Hue         int  // see Held.Hue
 
-	Held  []Held
-	Shut  []bool // by column: the host accepts nothing more there
-	Walls []Wall
-	Words []Word
-	Mail  []Mail
+	Held   []Held
+	Closed []bool // by column: the host accepts nothing more there
+	Walls  []Wall
+	Words  []Word
+	Inbox  []InboxEntry
 
 	earlier int // the number of its values before Scene.Cols
 }
@@ -91,9 +91,9 @@ type Held struct {
 	Gone     bool            // the host has forgotten it, and will not report it when it should
 	Known    bool            // the host knows that it is decided
 	Decided  bool            // the column has a star for this value
-	Coming   bool            // carried by a message in flight
-	Message  *engine.Message // the message that carries it, if Coming
-	Apart    bool            // differs in the compared scene
+	InFlight bool            // carried by a message in flight
+	Message  *engine.Message // the message that carries it, if InFlight
+	Differs  bool            // differs in the compared scene
 	Hue      int             // colour index from 1: the ballot's proposer, or else one per value; 0: none
 	lost     bool            // removed by the last step
 }
@@ -101,13 +101,13 @@ type Held struct {
 // Wall is a host's bound on the axis, such as its promise or commit index. It is drawn before
 // column At, which may be len(Cols).
 type Wall struct {
-	At   int
-	Was  int  // At before the last step, or -1
-	Soft bool // lost in a crash
-	Open bool // the rule that enforces it is switched off
-	New  bool
+	At        int
+	Was       int  // At before the last step, or -1
+	Volatile  bool // lost in a crash
+	IsRuleOff bool // the rule that enforces it is switched off
+	New       bool
 
-	Apart bool // differs in the compared scene
+	Differs bool // differs in the compared scene
 }
 
 // Word is a phrase in the status text of a row.
@@ -117,13 +117,13 @@ type Word struct {
 	Cut  bool // it says which links are cut
 }
 
-// Mail is an entry in a row's inbox: a message in flight to the host.
-type Mail struct {
+// InboxEntry is an entry in a row's inbox: a message in flight to the host.
+type InboxEntry struct {
 	Text, Short string
-	Stuck       bool // blocked by a crashed host or a cut link
+	IsBlocked   bool // blocked by a crashed host or a cut link
 	New         bool // sent by the last step
 	Next        bool // selected, or taken next
-	Twins       int  // number of further messages with the same text
+	Duplicates  int  // number of further messages with the same text
 	Message     *engine.Message
 	Choice      engine.Choice // the choice that delivers it
 	age         int
@@ -146,7 +146,7 @@ func Of(v *View) *Scene {
 	sb.buildColumns()
 	sb.buildFooter()
 	sb.buildRows()
-	if sb.Eyes == nil {
+	if sb.LocalView == nil {
 		sb.fillInboxes()
 	}
 	for i := range sb.s.Rows {
@@ -155,22 +155,22 @@ func Of(v *View) *Scene {
 		sb.assignHues(&sb.s.Rows[i])
 	}
 	sb.markVanishedValues()
-	if sb.Quiet {
+	if sb.HidesMessages {
 		for i := range sb.s.Rows {
-			sb.s.Rows[i].Mail = nil
+			sb.s.Rows[i].Inbox = nil
 		}
-		sb.s.Rows = slices.DeleteFunc(sb.s.Rows, func(x Row) bool { return !x.Lies && x.Up && len(x.Words) == 0 })
+		sb.s.Rows = slices.DeleteFunc(sb.s.Rows, func(x Row) bool { return !x.InGrid && x.Up && len(x.Words) == 0 })
 	}
 	if sb.Order != nil {
 		slices.SortStableFunc(sb.s.Rows, func(a, b Row) int { return slices.Index(sb.Order, a.Nodes[0]) - slices.Index(sb.Order, b.Nodes[0]) })
 	}
 	slices.SortStableFunc(sb.s.Rows, func(a, b Row) int { return a.section() - b.section() })
 	sb.s.axis, sb.s.sys = sb.axis, sb.sys
-	sb.s.focus, sb.s.focusValue = v.Point, sb.axis.trimAffixes(sb.p.Named(v.Point.Held))
-	sb.s.named = v.Named
-	if sb.Beside != nil {
+	sb.s.focus, sb.s.focusValue = v.Focus, sb.axis.trimAffixes(sb.p.Named(v.Focus.Held))
+	sb.s.named = v.MentionedNodes
+	if sb.Compared != nil {
 		other := *v
-		other.World, other.Beside, other.Before = sb.Beside, nil, nil
+		other.World, other.Compared, other.Before = sb.Compared, nil, nil
 		sb.s.markDifferences(Of(&other))
 	}
 	return &sb.s
@@ -195,9 +195,9 @@ type builder struct {
 // grid, 2 for the rows below the footer.
 func (r *Row) section() int {
 	switch {
-	case r.Apart:
+	case r.IsNonVoting:
 		return 2
-	case r.Lies:
+	case r.InGrid:
 		return 1
 	}
 	return 0
@@ -222,26 +222,26 @@ func (sb *builder) buildColumns() {
 	}
 	now := sb.visibleKeys()
 	for _, key := range sb.axis.mergeKeys(now, sb.strip) {
-		c := Column{Key: key, Speaks: slices.Contains(sb.Speaks, key)}
+		c := Column{Key: key, IsMentioned: slices.Contains(sb.MentionedColumns, key)}
 		if slices.Contains(now, key) {
 			c.Head = sb.axis.heading(sb.now, sb.strip, key)
 		}
 		sb.s.Cols = append(sb.s.Cols, c)
 	}
-	sb.s.Way = sb.axis.directionLabel(sb.strip)
+	sb.s.AxisCaption = sb.axis.directionLabel(sb.strip)
 	sb.markVersionOrder()
 }
 
 // markVersionOrder records for each version whether it descends from the one to its left or is
 // concurrent with it.
 func (sb *builder) markVersionOrder() {
-	if sb.strip.After == nil || sb.Eyes != nil {
+	if sb.strip.After == nil || sb.LocalView != nil {
 		return
 	}
 	for _, k := range sb.now.known {
 		if i := sb.columnIndex(k.Key); i > 0 {
-			sb.s.Cols[i].After = slices.Contains(sb.strip.After(sb.World, k.fact), sb.s.Cols[i-1].Key)
-			sb.s.Cols[i].Beside = !sb.s.Cols[i].After
+			sb.s.Cols[i].FollowsLeft = slices.Contains(sb.strip.After(sb.World, k.fact), sb.s.Cols[i-1].Key)
+			sb.s.Cols[i].IsConcurrent = !sb.s.Cols[i].FollowsLeft
 		}
 	}
 }
@@ -253,7 +253,7 @@ func (sb *builder) columnIndex(key string) int {
 // buildFooter records the decided values below their columns. Strips of versions have none, since
 // writing a version decides nothing.
 func (sb *builder) buildFooter() {
-	if sb.strip == nil || sb.strip.InTime || sb.Covers || sb.Eyes != nil {
+	if sb.strip == nil || sb.strip.InTime || sb.HidesGlobalFacts || sb.LocalView != nil {
 		return
 	}
 	for _, k := range sb.now.known {
@@ -262,9 +262,9 @@ func (sb *builder) buildFooter() {
 			continue
 		}
 		text := sb.axis.trimAffixes(sb.p.Named(k.Text))
-		if !slices.ContainsFunc(sb.s.Cols[i].Foot, func(s Settled) bool { return s.Text == text }) {
+		if !slices.ContainsFunc(sb.s.Cols[i].Foot, func(s FooterEntry) bool { return s.Text == text }) {
 			fresh := sb.Before != nil && !sb.Before.Facts().Has(k.fact)
-			sb.s.Cols[i].Foot = append(sb.s.Cols[i].Foot, Settled{Text: text, New: fresh})
+			sb.s.Cols[i].Foot = append(sb.s.Cols[i].Foot, FooterEntry{Text: text, New: fresh})
 		}
 	}
 }
@@ -272,7 +272,7 @@ func (sb *builder) buildFooter() {
 // markVanishedValues flags in the footer the written or decided values that no host holds any more.
 // Log entries that were compacted after being executed do not count.
 func (sb *builder) markVanishedValues() {
-	if sb.strip == nil || sb.Covers || sb.Eyes != nil {
+	if sb.strip == nil || sb.HidesGlobalFacts || sb.LocalView != nil {
 		return
 	}
 	for c := range sb.s.Cols {
@@ -287,7 +287,7 @@ func (sb *builder) markVanishedValues() {
 		}
 		for _, k := range sb.now.known {
 			if sb.strip.InTime && k.Key == sb.s.Cols[c].Key && len(sb.s.Cols[c].Foot) == 0 {
-				sb.s.Cols[c].Foot = []Settled{{Text: sb.p.Named(narrate.Cell(sb.strip, k.Cell)), Gone: true}}
+				sb.s.Cols[c].Foot = []FooterEntry{{Text: sb.p.Named(narrate.Cell(sb.strip, k.Cell)), Gone: true}}
 			}
 		}
 	}

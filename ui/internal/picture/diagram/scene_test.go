@@ -73,17 +73,17 @@ func sampleRuns(t testing.TB) (out []*playedRun) {
 // truncated.
 func TestLayoutFitsEveryScreen(t *testing.T) {
 	pictures, high, counted, folded := 0, 0, 0, 0
-	var sizes [diagram.Least + 1]int
+	var sizes [diagram.Densest + 1]int
 	for _, r := range sampleRuns(t) {
 		for _, wh := range testenv.Sample(t, screens, 3) {
 			w, h := wh[0], wh[1]-reservedLines
-			on := diagram.Settle(cells.Ruler, w, r.all, func(int) int { return h })
+			on := diagram.ChooseSharedLayout(cells.Ruler, w, r.all, func(int) int { return h })
 			from := map[string]int{}
 			for i, s := range r.all {
 				plan := s.Place(cells.Ruler, w, h, on)
 				name := fmt.Sprintf("%s@%d in %dx%d", r.name, i, wh[0], wh[1])
 				pictures++
-				sizes[plan.Size]++
+				sizes[plan.Density]++
 				if plan.H > h {
 					high++
 				}
@@ -101,7 +101,7 @@ func TestLayoutFitsEveryScreen(t *testing.T) {
 func TestFigureTextsDoNotOverlap(t *testing.T) {
 	for _, r := range sampleRuns(t) {
 		for i, s := range r.all {
-			plan := s.Place(vector.Ruler, 760, 1<<20, diagram.Stage{})
+			plan := s.Place(vector.Ruler, 760, 1<<20, diagram.SharedLayout{})
 			type box struct {
 				x, y, w int
 				text    string
@@ -111,7 +111,7 @@ func TestFigureTextsDoNotOverlap(t *testing.T) {
 				if x.Text == "" {
 					continue
 				}
-				b := box{x.X, x.Y, vector.Plain(x.Text), x.Text}
+				b := box{x.X, x.Y, vector.PlainWidth(x.Text), x.Text}
 				if x.X+b.w > 1000 {
 					t.Errorf("%s@%d: %q ends at x = %d, want at most 1000", r.name, i, x.Text, x.X+b.w)
 				}
@@ -138,10 +138,10 @@ func checkPlan(t *testing.T, name string, p *diagram.Plan, columnX map[string]in
 	gridX, shown := 0, 0
 	taken := map[[2]int]string{}
 	for _, x := range p.Placed {
-		switch x.What {
+		switch x.Kind {
 		case diagram.Lane:
 			gridX = x.X
-		case diagram.Frame, diagram.Shut, diagram.Join, diagram.Edge:
+		case diagram.Frame, diagram.ClosedColumn, diagram.Join, diagram.WallEdge:
 			continue
 		case diagram.Value:
 			shown++
@@ -154,10 +154,10 @@ func checkPlan(t *testing.T, name string, p *diagram.Plan, columnX map[string]in
 			continue
 		}
 		text := x.Text
-		if x.What == diagram.Star {
+		if x.Kind == diagram.Star {
 			text = "★ " + text
 		}
-		if x.What == diagram.Value {
+		if x.Kind == diagram.Value {
 			text = " " + text + " "
 		}
 		for i := range textwidth.Cells(text) {
@@ -186,7 +186,7 @@ func playPreset(t *testing.T, name string) *playedRun {
 
 // drawLastStep returns the picture of the last step as text, w cells wide.
 func (r *playedRun) drawLastStep(w int) string {
-	plan := r.all[len(r.all)-1].Place(cells.Ruler, w, 40, diagram.Stage{})
+	plan := r.all[len(r.all)-1].Place(cells.Ruler, w, 40, diagram.SharedLayout{})
 	c := canvas.New(w, plan.H, canvas.Mono(), false)
 	cells.Draw(c, plan, nil)
 	return c.String()

@@ -16,15 +16,15 @@ import (
 	"synod/ui/internal/narrate/outlook"
 )
 
-// Time is a sequence diagram: one lane per host and one Moment per step. The renderer decides
+// Sequence is a sequence diagram: one lane per host and one Moment per step. The renderer decides
 // whether time runs down or to the right.
-type Time struct {
-	Lanes   []Strand
-	Hidden  int // number of lanes left out
-	Moments []Moment
-	Bars    []Bar
-	Next    *Moment // the selected next step, or nil
-	Under   []Arrow // messages still in flight at the end
+type Sequence struct {
+	Lanes    []Lifeline
+	Hidden   int // number of lanes left out
+	Moments  []Moment
+	Bars     []Bar
+	Next     *Moment // the selected next step, or nil
+	InFlight []Arrow // messages still in flight at the end
 
 	builder *builder
 	owners  []engine.NodeID // the nodes that have their own colour
@@ -32,8 +32,8 @@ type Time struct {
 	activeNodes []engine.NodeID // the ends of delayed messages, whose lanes are not idle
 }
 
-// Strand is the lane (lifeline) of a host.
-type Strand struct {
+// Lifeline is the lane of a host.
+type Lifeline struct {
 	Name  string
 	Hue   int // see Held.Hue
 	Nodes []engine.NodeID
@@ -41,17 +41,17 @@ type Strand struct {
 
 // Moment is a step in a sequence diagram.
 type Moment struct {
-	Step  int             // the step's number
-	Point *timeline.Point // the resulting point; nil if the step has not been taken
-	Arrow *Arrow          // nil if nothing passes between lanes
-	Dots  []Dot
-	Text  string // the action or the message's label: "promise 1.P1"
-	Short string // Text in a word or two
-	Plain bool   // the dots need no label
-	Hue   int    // see Held.Hue
-	Star  string // the value that the step decides
-	Wrong string // the invariant that the step violates
-	Notes []Note
+	Step      int             // the step's number
+	Point     *timeline.Point // the resulting point; nil if the step has not been taken
+	Arrow     *Arrow          // nil if nothing passes between lanes
+	Dots      []Dot
+	Text      string // the action or the message's label: "promise 1.P1"
+	Short     string // Text in a word or two
+	Plain     bool   // the dots need no label
+	Hue       int    // see Held.Hue
+	Decided   string // the value that the step decides
+	Violation string // the invariant that the step violates
+	Notes     []Note
 
 	Refusal string // the comparison by which the receiver refuses the message, if it does
 }
@@ -59,7 +59,7 @@ type Moment struct {
 // MarkRefusal marks the moment's message as refused, unless the comparison is empty.
 func (m *Moment) MarkRefusal(comparison string) {
 	if comparison != "" && len(m.Dots) > 0 {
-		m.Refusal, m.Dots[0].Sort = comparison, Refused
+		m.Refusal, m.Dots[0].Kind = comparison, Refused
 	}
 }
 
@@ -76,91 +76,91 @@ type Arrow struct {
 	Sent     int  // the number of the step that sent it
 	Hue      int  // see Held.Hue
 	Copy     bool // a duplicate made by the network
-	End      End
+	End      ArrowEnd
 }
 
-// End is the fate of the message that an Arrow shows.
-type End uint8
+// ArrowEnd is the fate of the message that an Arrow shows.
+type ArrowEnd uint8
 
 // The fates of a message.
 const (
-	Arrives End = iota
+	Arrives ArrowEnd = iota
 	Lost
 	Copied
-	Links // not a message, but a link that is cut or healed
+	LinkChange // not a message, but a link that is cut or healed
 )
 
 // Dot marks an event on a lane.
 type Dot struct {
 	Lane int
-	Sort Sort
+	Kind DotKind
 }
 
-// Sort is the kind of a Dot.
-type Sort uint8
+// DotKind is the kind of a Dot.
+type DotKind uint8
 
 // The kinds of dots.
 const (
-	Event   Sort = iota // a delivery, a timer or a call
-	Crash               // the host crashes
-	Restart             // the host restarts
-	Cut                 // links are cut
-	Heal                // links are healed
-	Assumed             // an assumed step, which no rule produced
-	Refused             // the receiver refuses the message
+	Event   DotKind = iota // a delivery, a timer or a call
+	Crash                  // the host crashes
+	Restart                // the host restarts
+	Cut                    // links are cut
+	Heal                   // links are healed
+	Assumed                // an assumed step, which no rule produced
+	Refused                // the receiver refuses the message
 )
 
-// Lasts is the kind of a Bar.
-type Lasts uint8
+// BarKind is the kind of a Bar.
+type BarKind uint8
 
 // The kinds of bars.
 const (
-	Asks  Lasts = iota // an operation is pending
-	Down               // the host is down
-	Apart              // the host is in another group of a partition
-	Cuts               // some link is cut; the bar has no lane
+	PendingBar   BarKind = iota // an operation is pending
+	DownBar                     // the host is down
+	PartitionBar                // the host is in another group of a partition
+	CutBar                      // some link is cut; the bar has no lane
 )
 
 // Bar is a condition that lasts for a range of steps.
 type Bar struct {
-	Lane     int // -1 if it has no lane
-	From, To int // indexes into Moments; From is -1 if it began earlier, To is len(Moments) if it continues
-	What     Lasts
-	Part     int    // the partition group, from 1; the first lane is in group 0
-	Text     string // a client's operation and its response
-	Wrong    bool   // the response violates an invariant
+	Lane        int // -1 if it has no lane
+	From, To    int // indexes into Moments; From is -1 if it began earlier, To is len(Moments) if it continues
+	Kind        BarKind
+	Part        int    // the partition group, from 1; the first lane is in group 0
+	Text        string // a client's operation and its response
+	IsViolation bool   // the response violates an invariant
 }
 
-// Lanes returns an empty sequence diagram with one lane per host of w, sorted by role and then by
+// NewSequence returns an empty sequence diagram with one lane per host of w, sorted by role and then by
 // order, which may be nil.
-func Lanes(w *engine.World, order []engine.NodeID) *Time {
+func NewSequence(w *engine.World, order []engine.NodeID) *Sequence {
 	sys := w.System()
-	t := &Time{builder: &builder{View: &View{World: w}, sys: sys, p: w.Protocol()}}
+	t := &Sequence{builder: &builder{View: &View{World: w}, sys: sys, p: w.Protocol()}}
 	for _, n := range sys.Nodes() {
 		if sys.Role(n.ID).Hue {
 			t.owners = append(t.owners, n.ID)
 		}
 		if t.LaneOf(n.ID) < 0 {
-			t.Lanes = append(t.Lanes, Strand{Name: narrate.OnScreen(sys, string(n.ID)), Nodes: sys.NodesOn(n.Host)})
+			t.Lanes = append(t.Lanes, Lifeline{Name: narrate.WithDisplayNames(sys, string(n.ID)), Nodes: sys.NodesOn(n.Host)})
 		}
 	}
 	for i := range t.Lanes {
 		t.Lanes[i].Hue = 1 + slices.IndexFunc(t.owners, func(id engine.NodeID) bool { return slices.Contains(t.Lanes[i].Nodes, id) })
 	}
-	role := func(l Strand) int {
+	role := func(l Lifeline) int {
 		of := sys.Role(l.Nodes[0])
 		return of.Column<<8 + slices.IndexFunc(t.builder.p.Roles, func(r engine.Role) bool { return r.ID == of.ID })
 	}
-	slices.SortStableFunc(t.Lanes, func(a, b Strand) int {
+	slices.SortStableFunc(t.Lanes, func(a, b Lifeline) int {
 		return cmp.Or(role(a)-role(b), slices.Index(order, a.Nodes[0])-slices.Index(order, b.Nodes[0]))
 	})
 	return t
 }
 
-// Over returns the sequence diagram of a run's steps, from step "from" through step "to", counting from 1. Lanes
+// SequenceOf returns the sequence diagram of a run's steps, from step "from" through step "to", counting from 1. Lanes
 // without events are left out.
-func Over(line []*timeline.Point, from, to int) *Time {
-	diagram := Lanes(line[0].State(), nil) // an empty diagram, with its lanes in the default order
+func SequenceOf(line []*timeline.Point, from, to int) *Sequence {
+	diagram := NewSequence(line[0].State(), nil) // an empty diagram, with its lanes in the default order
 
 	states := []*engine.World{line[from-1].State()} // before the first step, and then after each step
 	for _, p := range line[from : to+1] {
@@ -168,15 +168,15 @@ func Over(line []*timeline.Point, from, to int) *Time {
 		states = append(states, p.State())
 	}
 
-	diagram.Lasting(states) // adds bars for conditions that span steps, such as a host being down
+	diagram.AddBars(states) // adds bars for conditions that span steps, such as a host being down
 	diagram.addInFlight(line[to].State().Flight(), from)
 
-	diagram.Keep(0)
+	diagram.LimitLanes(0)
 	return diagram
 }
 
-// Parcel is a group of messages in flight that have the same text and were sent by the same step.
-type Parcel struct {
+// MessageGroup is a group of messages in flight that have the same text and were sent by the same step.
+type MessageGroup struct {
 	Ends  string // senders and receivers, such as "P1▸A2 P1▸A3"
 	Text  string
 	Sent  int    // the number of the step that sent them
@@ -184,17 +184,17 @@ type Parcel struct {
 	First *engine.Message
 }
 
-// Flight returns the messages in flight in w: first the deliverable ones, then the blocked ones.
-func (t *Time) Flight(w *engine.World) (free []Parcel) {
-	var waiting []Parcel
+// GroupInFlight returns the messages in flight in w: first the deliverable ones, then the blocked ones.
+func (t *Sequence) GroupInFlight(w *engine.World) (free []MessageGroup) {
+	var waiting []MessageGroup
 	for _, e := range w.Flight() {
-		p := Parcel{t.builder.formatEndpoints(e.From, e.To), "", int(e.Sent), w.Blocked(e.Message), e.Message}
+		p := MessageGroup{t.builder.formatEndpoints(e.From, e.To), "", int(e.Sent), w.Blocked(e.Message), e.Message}
 		p.Text, _ = t.builder.paperLabel(e.Message)
 		into := &free
 		if p.Why != "" {
 			into = &waiting
 		}
-		i := slices.IndexFunc(*into, func(o Parcel) bool { return o.Sent == p.Sent && o.Text == p.Text && o.Why == p.Why })
+		i := slices.IndexFunc(*into, func(o MessageGroup) bool { return o.Sent == p.Sent && o.Text == p.Text && o.Why == p.Why })
 		if i >= 0 {
 			(*into)[i].Ends += " " + p.Ends
 			continue
@@ -206,23 +206,23 @@ func (t *Time) Flight(w *engine.World) (free []Parcel) {
 
 // formatEndpoints returns "from▸to" with the names of the hosts.
 func (sb *builder) formatEndpoints(from, to engine.NodeID) string {
-	return narrate.OnScreen(sb.sys, string(from)+"▸"+string(to))
+	return narrate.WithDisplayNames(sb.sys, string(from)+"▸"+string(to))
 }
 
 // addInFlight adds arrows for the undelivered messages that were sent in step from or later.
-func (t *Time) addInFlight(flight []engine.Envelope, from int) {
+func (t *Sequence) addInFlight(flight []engine.Envelope, from int) {
 	for _, e := range flight {
 		w := Arrow{From: t.LaneOf(e.From), To: t.LaneOf(e.To), Sent: int(e.Sent), Copy: e.Copy,
 			Hue: t.mentionedHue(e.Key, string(e.From), string(e.To))}
 		if w.Sent >= from && w.From != w.To {
-			t.Under = append(t.Under, w)
+			t.InFlight = append(t.InFlight, w)
 		}
 	}
 }
 
 // addStep appends the step that leads to p to the sequence diagram, with its label and its outcomes.
-func (t *Time) addStep(p *timeline.Point) {
-	m := t.Take(p.Parent.State(), p.Choice) // the step's arrow, dots and short label
+func (t *Sequence) addStep(p *timeline.Point) {
+	m := t.NewMoment(p.Parent.State(), p.Choice) // the step's arrow, dots and short label
 	m.Step = p.Step
 	m.Point = p
 
@@ -235,7 +235,7 @@ func (t *Time) addStep(p *timeline.Point) {
 
 // addDelays adds notes for the delays and the release that come with the last moment, which leads to p. A delay is
 // noted at the step before, if the diagram has that.
-func (t *Time) addDelays(p *timeline.Point) {
+func (t *Sequence) addDelays(p *timeline.Point) {
 	last := len(t.Moments) - 1
 	for _, e := range explain.DelaysBefore(p) {
 		m, at := &t.Moments[last], e.Delivery.To
@@ -258,11 +258,11 @@ func (m *Moment) labelWithSentence(a narrate.Account) {
 
 // addOutcomes adds a step's results to its entry m in the sequence diagram: a refusal, a decided value (m.Star),
 // the first violated invariant (m.Wrong), and a note for each event.
-func (t *Time) addOutcomes(m *Moment, a narrate.Account) {
+func (t *Sequence) addOutcomes(m *Moment, a narrate.Account) {
 	m.MarkRefusal(narrate.Refusal(a.Step))
 	for _, s := range narrate.Milestones(a.Step) {
 		if outlook.IsDecision(a.Step.From.Protocol().Fact(s.Fact.Kind)) {
-			m.Star = t.builder.cleanText(s.Fact.Value)
+			m.Decided = t.builder.cleanText(s.Fact.Value)
 		}
 	}
 
@@ -271,13 +271,13 @@ func (t *Time) addOutcomes(m *Moment, a narrate.Account) {
 		// note, but is not shown as a failure.
 		isFailure := e.Kind == narrate.Violated && !e.IsAside
 		if isFailure {
-			m.Wrong = cmp.Or(m.Wrong, e.Broke())
+			m.Violation = cmp.Or(m.Violation, e.ViolationLabel())
 		}
 		if e.Kind == narrate.Blocked {
 			continue // students are asked which nodes can still decide, and this note would tell them
 		}
 
-		note := t.Note(e.Mark, e.Words(), cmp.Or(e.Node, a.Step.Choice.Actor()))
+		note := t.Note(e.Mark, e.Unmarked(), cmp.Or(e.Node, a.Step.Choice.Actor()))
 		note.Good = e.IsDecision || e.Mark == styled.Check
 		note.Bad = isFailure
 		m.Notes = append(m.Notes, note)
@@ -285,20 +285,20 @@ func (t *Time) addOutcomes(m *Moment, a narrate.Account) {
 }
 
 // Note returns a note with the given mark and text on the lane of node at.
-func (t *Time) Note(mark, text string, at engine.NodeID) Note {
+func (t *Sequence) Note(mark, text string, at engine.NodeID) Note {
 	return Note{Mark: mark, Text: strings.TrimSuffix(t.builder.cleanText(text), ":"), Lane: t.LaneOf(at)}
 }
 
 // LaneOf returns the lane of a node or host, or -1 if it has none.
-func (t *Time) LaneOf(id engine.NodeID) int {
+func (t *Sequence) LaneOf(id engine.NodeID) int {
 	if on := t.builder.sys.NodesOn(engine.HostID(id)); len(on) > 0 && t.builder.sys.Role(id) == nil {
 		id = on[0]
 	}
-	return slices.IndexFunc(t.Lanes, func(l Strand) bool { return slices.Contains(l.Nodes, id) })
+	return slices.IndexFunc(t.Lanes, func(l Lifeline) bool { return slices.Contains(l.Nodes, id) })
 }
 
-// Take returns the Moment for taking choice c in state before. It does not add it to the diagram.
-func (t *Time) Take(before *engine.World, c engine.Choice) Moment {
+// NewMoment returns the Moment for taking choice c in state before. It does not add it to the diagram.
+func (t *Sequence) NewMoment(before *engine.World, c engine.Choice) Moment {
 	m := Moment{Dots: []Dot{{Lane: t.LaneOf(c.Actor())}}, Hue: t.mentionedHue(c.Key, string(c.From), string(c.To))}
 	if c.Verb.OfMessage() {
 		t.fillMessageStep(&m, before, c)
@@ -313,9 +313,9 @@ func (t *Time) Take(before *engine.World, c engine.Choice) Moment {
 	}
 	switch c.Verb {
 	case engine.CrashHost:
-		m.Dots[0].Sort, m.Text, m.Plain = Crash, strings.TrimSpace(fault.Crash.Noun+" "+c.Kind), c.Kind == ""
+		m.Dots[0].Kind, m.Text, m.Plain = Crash, strings.TrimSpace(fault.Crash.Noun+" "+c.Kind), c.Kind == ""
 	case engine.RestartHost:
-		m.Dots[0].Sort, m.Text, m.Plain = Restart, fault.Restart.Noun, true
+		m.Dots[0].Kind, m.Text, m.Plain = Restart, fault.Restart.Noun, true
 	case engine.AdvanceClock:
 		m.Text = "clock +" + strconv.Itoa(c.N)
 	case engine.Assume:
@@ -334,7 +334,7 @@ func isNameSeparator(r rune) bool {
 }
 
 // mentionedHue returns the colour of the first coloured node that texts mention, or 0.
-func (t *Time) mentionedHue(texts ...string) int {
+func (t *Sequence) mentionedHue(texts ...string) int {
 	for _, text := range texts {
 		for word := range strings.FieldsFuncSeq(text, isNameSeparator) {
 			if i := slices.Index(t.owners, engine.NodeID(word)); i >= 0 {
@@ -347,7 +347,7 @@ func (t *Time) mentionedHue(texts ...string) int {
 
 // fillMessageStep fills in m for a delivery, loss or duplication. A message that stays on its host
 // becomes a dot.
-func (t *Time) fillMessageStep(m *Moment, before *engine.World, c engine.Choice) {
+func (t *Sequence) fillMessageStep(m *Moment, before *engine.World, c engine.Choice) {
 	w := Arrow{From: t.LaneOf(c.From), To: t.LaneOf(c.To), Sent: -1, Hue: m.Hue}
 	c.Deviation = ""
 	for _, e := range before.Flight() {
@@ -374,7 +374,7 @@ func (t *Time) fillMessageStep(m *Moment, before *engine.World, c engine.Choice)
 }
 
 // fillLinkStep fills in m for a cut, heal or partition.
-func (t *Time) fillLinkStep(m *Moment, c engine.Choice) {
+func (t *Sequence) fillLinkStep(m *Moment, c engine.Choice) {
 	sort := Cut
 	if c.Verb == engine.HealLink {
 		sort = Heal
@@ -389,36 +389,36 @@ func (t *Time) fillLinkStep(m *Moment, c engine.Choice) {
 		}
 		return
 	}
-	m.Arrow = &Arrow{From: t.LaneOf(c.From), To: t.LaneOf(c.To), End: Links}
+	m.Arrow = &Arrow{From: t.LaneOf(c.From), To: t.LaneOf(c.To), End: LinkChange}
 	m.Dots = []Dot{{m.Arrow.From, sort}, {m.Arrow.To, sort}}
 	if c.N != engine.OneWay {
 		m.Text = fault.Of(c.Verb).Noun
 	}
 }
 
-// Lasting adds the bars for cut links, partitions, downtime and pending operations. worlds holds
+// AddBars adds the bars for cut links, partitions, downtime and pending operations. worlds holds
 // the state before the first moment and the state after each one.
-func (t *Time) Lasting(worlds []*engine.World) {
+func (t *Sequence) AddBars(worlds []*engine.World) {
 	parts := make([][]int, len(worlds))
 	for i, w := range worlds {
 		parts[i] = t.partitionGroups(w)
 	}
-	t.addBars(worlds, Bar{Lane: -1, What: Cuts}, func(i int) string { return strings.Repeat("1", min(1, len(worlds[i].Cuts()))) })
+	t.addBars(worlds, Bar{Lane: -1, Kind: CutBar}, func(i int) string { return strings.Repeat("1", min(1, len(worlds[i].Cuts()))) })
 	for k, l := range t.Lanes {
-		t.addBars(worlds, Bar{Lane: k, What: Apart}, func(i int) string {
+		t.addBars(worlds, Bar{Lane: k, Kind: PartitionBar}, func(i int) string {
 			if parts[i] == nil || parts[i][k] == 0 {
 				return ""
 			}
 			return strconv.Itoa(parts[i][k])
 		})
-		t.addBars(worlds, Bar{Lane: k, What: Down}, func(i int) string {
+		t.addBars(worlds, Bar{Lane: k, Kind: DownBar}, func(i int) string {
 			if worlds[i].Up(l.Nodes[0]) {
 				return ""
 			}
 			return "1"
 		})
 		for _, id := range l.Nodes {
-			t.addBars(worlds, Bar{Lane: k, What: Asks}, func(i int) string {
+			t.addBars(worlds, Bar{Lane: k, Kind: PendingBar}, func(i int) string {
 				if op := worlds[i].History().Pending(id); op != nil {
 					return op.ID
 				}
@@ -430,7 +430,7 @@ func (t *Time) Lasting(worlds []*engine.World) {
 
 // addBars adds a copy of b for each maximal range of states in which keyAt returns the same
 // non-empty key.
-func (t *Time) addBars(worlds []*engine.World, b Bar, keyAt func(i int) string) {
+func (t *Sequence) addBars(worlds []*engine.World, b Bar, keyAt func(i int) string) {
 	was := ""
 	for i := range len(worlds) + 1 {
 		now := ""
@@ -443,7 +443,7 @@ func (t *Time) addBars(worlds []*engine.World, b Bar, keyAt func(i int) string) 
 		if was != "" {
 			b.To = i - 1
 			b.Part, _ = strconv.Atoi(was)
-			if b.What == Asks {
+			if b.Kind == PendingBar {
 				t.labelOperation(&b, was, worlds[min(i, len(worlds)-1)].History())
 			}
 			t.Bars = append(t.Bars, b)
@@ -453,7 +453,7 @@ func (t *Time) addBars(worlds []*engine.World, b Bar, keyAt func(i int) string) 
 }
 
 // labelOperation labels b with the client operation id and its response.
-func (t *Time) labelOperation(b *Bar, id string, h engine.History) {
+func (t *Sequence) labelOperation(b *Bar, id string, h engine.History) {
 	b.Text = ""
 	for op := range h.Recent() {
 		if op.ID != id || !t.builder.sys.Role(op.Client).Client {
@@ -462,7 +462,7 @@ func (t *Time) labelOperation(b *Bar, id string, h engine.History) {
 		b.Text = t.builder.p.Named(strings.Join(append([]string{op.Name}, op.Args...), " "))
 		if op.Outcome != engine.Pending {
 			b.Text += ": " + formatResponse(op)
-			b.Wrong = b.To < len(t.Moments) && t.Moments[b.To].Wrong != ""
+			b.IsViolation = b.To < len(t.Moments) && t.Moments[b.To].Violation != ""
 		}
 		return
 	}
@@ -481,7 +481,7 @@ func formatResponse(op *engine.Op) string {
 
 // partitionGroups returns for each lane its connected component in the network, counting links that
 // work in at least one direction. The first lane is in group 0. It returns nil if no link is cut.
-func (t *Time) partitionGroups(w *engine.World) []int {
+func (t *Sequence) partitionGroups(w *engine.World) []int {
 	if len(w.Cuts()) == 0 {
 		return nil
 	}
@@ -508,9 +508,9 @@ func (t *Time) partitionGroups(w *engine.World) []int {
 	return part
 }
 
-// Keep drops lanes, idle ones first, until at most limit remain. A limit of 0 drops exactly the
+// LimitLanes drops lanes, idle ones first, until at most limit remain. A limit of 0 drops exactly the
 // idle lanes, unless all are idle.
-func (t *Time) Keep(limit int) {
+func (t *Sequence) LimitLanes(limit int) {
 	used, n := make([]bool, len(t.Lanes)), 0
 	use := func(lane int) {
 		if lane >= 0 && !used[lane] {
@@ -537,7 +537,7 @@ func (t *Time) Keep(limit int) {
 	}
 	spare := max(0, limit-n)
 	to := make([]int, len(t.Lanes))
-	var kept []Strand
+	var kept []Lifeline
 	for i, l := range t.Lanes {
 		to[i] = -1
 		if (!used[i] && spare == 0) || len(kept) == limit {
@@ -554,7 +554,7 @@ func (t *Time) Keep(limit int) {
 }
 
 // allMoments returns the moments, followed by Next if it is set.
-func (t *Time) allMoments() (all []*Moment) {
+func (t *Sequence) allMoments() (all []*Moment) {
 	for i := range t.Moments {
 		all = append(all, &t.Moments[i])
 	}
@@ -565,7 +565,7 @@ func (t *Time) allMoments() (all []*Moment) {
 }
 
 // renumberLanes moves everything on lane i to lane to[i], and drops it if that is -1.
-func (t *Time) renumberLanes(to []int) {
+func (t *Sequence) renumberLanes(to []int) {
 	away := func(w *Arrow) bool {
 		w.From, w.To = to[w.From], to[w.To]
 		return w.From < 0 || w.To < 0
@@ -584,21 +584,21 @@ func (t *Time) renumberLanes(to []int) {
 			}
 		}
 	}
-	t.Under = slices.DeleteFunc(t.Under, func(w Arrow) bool { return away(&w) })
-	for i := range t.Under {
-		t.Under[i].From, t.Under[i].To = to[t.Under[i].From], to[t.Under[i].To]
+	t.InFlight = slices.DeleteFunc(t.InFlight, func(w Arrow) bool { return away(&w) })
+	for i := range t.InFlight {
+		t.InFlight[i].From, t.InFlight[i].To = to[t.InFlight[i].From], to[t.InFlight[i].To]
 	}
 	for i := range t.Bars {
-		if b := &t.Bars[i]; b.What != Cuts {
+		if b := &t.Bars[i]; b.Kind != CutBar {
 			b.Lane = to[b.Lane]
 		}
 	}
-	t.Bars = slices.DeleteFunc(t.Bars, func(b Bar) bool { return b.Lane < 0 && b.What != Cuts })
+	t.Bars = slices.DeleteFunc(t.Bars, func(b Bar) bool { return b.Lane < 0 && b.Kind != CutBar })
 }
 
 // AreUnconnected reports whether two lanes are of one role whose nodes send nothing to each other, so that no
 // label needs room between them.
-func (t *Time) AreUnconnected(a, b int) bool {
+func (t *Sequence) AreUnconnected(a, b int) bool {
 	if t.builder == nil || len(t.Lanes[a].Nodes) != 1 || len(t.Lanes[b].Nodes) != 1 {
 		return false
 	}

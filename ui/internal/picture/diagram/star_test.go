@@ -17,11 +17,11 @@ func TestStarLineTouchesOnlyHolders(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	plan := diagram.Of(&diagram.View{World: r.Line()[11].World}).Place(vector.Ruler, 800, 800, diagram.Stage{})
+	plan := diagram.Of(&diagram.View{World: r.Line()[11].World}).Place(vector.Ruler, 800, 800, diagram.SharedLayout{})
 	var touched []string
 	for _, lane := range plan.Placed {
-		if lane.What == diagram.Lane && slices.ContainsFunc(plan.Placed, func(j diagram.Placed) bool {
-			return j.What == diagram.Join && j.Key == "2" && j.Y <= lane.Y+lane.H && lane.Y <= j.Y+j.H
+		if lane.Kind == diagram.Lane && slices.ContainsFunc(plan.Placed, func(j diagram.Placed) bool {
+			return j.Kind == diagram.Join && j.Key == "2" && j.Y <= lane.Y+lane.H && lane.Y <= j.Y+j.H
 		}) {
 			touched = append(touched, string(lane.Node))
 		}

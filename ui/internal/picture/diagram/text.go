@@ -24,7 +24,7 @@ func (b *textBlock) width() (w int) {
 // measureRow wraps the text of row i and returns the row's height.
 func (l *layout) measureRow(i int) int {
 	x := &l.s.Rows[i]
-	if !x.Lies {
+	if !x.InGrid {
 		l.texts[i] = l.wrapText(i, l.w-l.r.Margin-l.gridX)
 		return max(1, l.texts[i].lines) * l.r.Line
 	}
@@ -35,10 +35,10 @@ func (l *layout) measureRow(i int) int {
 		tall = lane + lines
 	}
 	if l.r.Frame == 0 {
-		return tall + l.r.Air
+		return tall + l.r.RowPadding
 	}
 	if l.size.padded && !l.size.framed {
-		tall = max(tall, lane+l.r.Air)
+		tall = max(tall, lane+l.r.RowPadding)
 	}
 	return tall
 }
@@ -64,17 +64,17 @@ type textWriter struct {
 func (l *layout) wrapText(i, w int) textBlock {
 	x := &l.s.Rows[i]
 	tw := &textWriter{p: l, w: w, row: i}
-	if text := x.statusText(l.r.Stars); text != "" {
-		for k, l := range Wrap(l.r.Say, text, w) {
+	if text := x.statusText(l.r.MarksNew); text != "" {
+		for k, l := range Wrap(l.r.ProseWidth, text, w) {
 			if k > 0 {
 				tw.newLine()
 			}
-			tw.write(Placed{What: Saying, Text: l, New: x.hasNewPhrase()})
+			tw.write(Placed{Kind: StatusText, Text: l, New: x.hasNewPhrase()})
 		}
 	}
-	for k := range x.Mail {
-		if !tw.writeMail(&x.Mail[k], l.size.lines) {
-			tw.writeOverflow(len(x.Mail) - k)
+	for k := range x.Inbox {
+		if !tw.writeMail(&x.Inbox[k], l.size.lines) {
+			tw.writeOverflow(len(x.Inbox) - k)
 			break
 		}
 	}
@@ -97,7 +97,7 @@ func (r *Row) statusText(stars bool) string {
 		}
 		parts = append(parts, text)
 	}
-	if len(parts) == 0 && len(r.Mail) == 0 && !r.Lies {
+	if len(parts) == 0 && len(r.Inbox) == 0 && !r.InGrid {
 		return "–"
 	}
 	return strings.Join(parts, ", ")
@@ -115,7 +115,7 @@ func (r *Row) hasNewPhrase() bool {
 func (tw *textWriter) newLine() { tw.x, tw.y = 0, tw.y+tw.p.r.Line }
 
 func (tw *textWriter) write(t Placed) {
-	t.X, t.Y, t.W, t.H = tw.x, tw.y, tw.p.r.Say(t.Text), tw.p.r.Line
+	t.X, t.Y, t.W, t.H = tw.x, tw.y, tw.p.r.ProseWidth(t.Text), tw.p.r.Line
 	t.Row, t.Col, t.Node = tw.row, -1, tw.p.s.Rows[tw.row].Nodes[0]
 	tw.items = append(tw.items, t)
 	tw.x += t.W + tw.p.r.Gap
@@ -123,29 +123,29 @@ func (tw *textWriter) write(t Placed) {
 
 // writeMail writes m on the current or the next line. It returns false if that would exceed
 // maxLines.
-func (tw *textWriter) writeMail(m *Mail, maxLines int) bool {
+func (tw *textWriter) writeMail(m *InboxEntry, maxLines int) bool {
 	text := m.decorate(m.Text)
-	brief := tw.p.size.inline && !m.Next && !tw.p.s.Rows[tw.row].Lies // so that more rows fit on a line
-	if brief || tw.p.r.Say(text) > tw.w {
+	brief := tw.p.size.inline && !m.Next && !tw.p.s.Rows[tw.row].InGrid // so that more rows fit on a line
+	if brief || tw.p.r.ProseWidth(text) > tw.w {
 		text = m.decorate(m.Short)
 	}
-	if tw.x > 0 && tw.x+tw.p.r.Say(text) > tw.w {
-		counts := tw.items[len(tw.items)-1].What == Letter || tw.x-tw.p.r.Gap+tw.p.r.Say(" +9") <= tw.w // otherwise the count would need a new line anyway
+	if tw.x > 0 && tw.x+tw.p.r.ProseWidth(text) > tw.w {
+		counts := tw.items[len(tw.items)-1].Kind == InboxMessage || tw.x-tw.p.r.Gap+tw.p.r.ProseWidth(" +9") <= tw.w // otherwise the count would need a new line anyway
 		if tw.y/tw.p.r.Line+1 >= maxLines && counts {
 			return false
 		}
 		tw.newLine()
 	}
-	tw.write(Placed{What: Letter, Text: text, Mail: m, New: m.New})
+	tw.write(Placed{Kind: InboxMessage, Text: text, InboxEntry: m, New: m.New})
 	return true
 }
 
 // decorate returns text with the entry's symbol and, for duplicates, their number.
-func (m *Mail) decorate(text string) string {
-	if m.Twins > 0 {
-		text += " ×" + strconv.Itoa(1+m.Twins)
+func (m *InboxEntry) decorate(text string) string {
+	if m.Duplicates > 0 {
+		text += " ×" + strconv.Itoa(1+m.Duplicates)
 	}
-	if m.Stuck {
+	if m.IsBlocked {
 		return "‖ " + text
 	}
 	return "◂ " + text
@@ -155,16 +155,16 @@ func (m *Mail) decorate(text string) string {
 func (tw *textWriter) writeOverflow(n int) {
 	tw.p.Hidden += n
 	text := "+" + strconv.Itoa(n)
-	tw.x -= tw.p.r.Gap - tw.p.r.Say(" ")
-	if last := &tw.items[len(tw.items)-1]; tw.x+tw.p.r.Say(text) > tw.w && last.What == Letter { // shorten the last message to make space
-		last.Text = last.Mail.decorate(last.Mail.Short)
-		last.W = tw.p.r.Say(last.Text)
-		tw.x = last.X + last.W + tw.p.r.Say(" ")
+	tw.x -= tw.p.r.Gap - tw.p.r.ProseWidth(" ")
+	if last := &tw.items[len(tw.items)-1]; tw.x+tw.p.r.ProseWidth(text) > tw.w && last.Kind == InboxMessage { // shorten the last message to make space
+		last.Text = last.InboxEntry.decorate(last.InboxEntry.Short)
+		last.W = tw.p.r.ProseWidth(last.Text)
+		tw.x = last.X + last.W + tw.p.r.ProseWidth(" ")
 	}
-	if tw.x+tw.p.r.Say(text) > tw.w {
+	if tw.x+tw.p.r.ProseWidth(text) > tw.w {
 		tw.newLine()
 	}
-	tw.write(Placed{What: More, Text: text})
+	tw.write(Placed{Kind: More, Text: text})
 }
 
 // Wrap breaks text into lines no wider than w, at spaces where possible.

@@ -18,8 +18,8 @@ import (
 // Warning is the colour of what is behind, different or at risk.
 const Warning = canvas.Fresh
 
-// Subject returns a colour as a solid fill.
-func Subject(colour canvas.Style) canvas.Style { return colour.Bold().Reverse() }
+// Fill returns a colour as a solid fill.
+func Fill(colour canvas.Style) canvas.Style { return colour.Bold().Reverse() }
 
 // Tint returns a colour as a quiet fill. A theme without tints draws it solid.
 func Tint(colour canvas.Style) canvas.Style { return colour.Reverse().Shade() }
@@ -28,11 +28,11 @@ func Tint(colour canvas.Style) canvas.Style { return colour.Reverse().Shade() }
 var Heading = Tint(canvas.Plain.Bold())
 
 // HasTints reports whether a theme tells a tint from a solid fill.
-func HasTints(t *canvas.Theme) bool { return t.Paper(Tint(canvas.Plain)) != t.Ground() }
+func HasTints(t *canvas.Theme) bool { return t.StyleBackground(Tint(canvas.Plain)) != t.Background() }
 
 // IsProjected reports whether a theme is for a projector: it has enough colours for tints, but draws them solid.
 func IsProjected(t *canvas.Theme) bool {
-	return t.Paper(canvas.Plain.Shade()) != t.Ground() && !HasTints(t)
+	return t.StyleBackground(canvas.Plain.Shade()) != t.Background() && !HasTints(t)
 }
 
 // DrawPanel puts what c holds on a quiet background, which sets it apart without taking a row. A projector and a light
@@ -68,7 +68,7 @@ func RemoveBrokenPanel(c *canvas.Canvas) {
 func FillTints(c *canvas.Canvas) {
 	restyle(c, func(s canvas.Style) canvas.Style {
 		if s.IsReverse() && s.IsShaded() {
-			return Subject(s &^ canvas.Plain.Shade())
+			return Fill(s &^ canvas.Plain.Shade())
 		}
 		return s
 	})
@@ -81,7 +81,7 @@ func restyle(c *canvas.Canvas, change func(canvas.Style) canvas.Style) {
 		for x := 0; x < w; x++ {
 			text, style := c.Cell(left+x, top+y)
 			if _, isNarrow := c.Patch(left+x, top+y, text, change(style)); !isNarrow {
-				c.Aim(c.At(left+x, top+y)).Text(x, y, text, change(style))
+				c.WithTarget(c.TargetAt(left+x, top+y)).Text(x, y, text, change(style))
 				x += max(0, textwidth.Cells(text)-1) // its second half has changed too
 			}
 		}

@@ -109,7 +109,7 @@ func (e *Exhibit) Key() string {
 		switch {
 		case p.History != nil:
 			key += p.History.Title() + string(p.History.Viewer)
-		case p.Network != nil && p.View.Eyes == nil:
+		case p.Network != nil && p.View.LocalView == nil:
 			// The view of the whole network is identified by the step, which is in the key already.
 		default:
 			// A custom panel, or one node's local view of the network, is identified by what it draws.

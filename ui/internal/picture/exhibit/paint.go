@@ -69,11 +69,11 @@ func PaintHistory(picture *history.Picture, ink *vector.Ink, width int) Drawing 
 // toPicture returns the cells of a canvas as the texts of a picture, without the blank rows at its end.
 func toPicture(c *canvas.Canvas) *network.Picture {
 	var shot canvas.Shot
-	c.Shoot(&shot)
+	c.Capture(&shot)
 
 	pic := &network.Picture{W: shot.W}
 	for y := range shot.H {
-		if c.Empty(y) {
+		if c.IsRowBlank(y) {
 			continue
 		}
 

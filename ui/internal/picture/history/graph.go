@@ -36,9 +36,9 @@ func (s *sheet) placeGraph() {
 	}
 	notes, w := s.argument(), s.w
 	panelW, panelH := l.measureComparison()
-	hasPanel := l.Comparison != nil && panelH <= s.h && w-panelW-s.r.Sign >= l.leastWidth()
+	hasPanel := l.Comparison != nil && panelH <= s.h && w-panelW-s.r.BracketWidth >= l.leastWidth()
 	if hasPanel {
-		w -= panelW + s.r.Sign
+		w -= panelW + s.r.BracketWidth
 	} else if l.Comparison != nil {
 		notes = slices.Insert(slices.Clone(notes), len(notes)-len(s.chart.Notes), l.Comparison.Summary)
 	}
@@ -48,7 +48,7 @@ func (s *sheet) placeGraph() {
 	}
 	right, bottom := l.placeVersions(w, s.h-noteLines*s.r.Line)
 	if hasPanel {
-		l.placeComparison(min(w+s.r.Sign, right+2*s.r.Sign), max(bottom, panelH))
+		l.placeComparison(min(w+s.r.BracketWidth, right+2*s.r.BracketWidth), max(bottom, panelH))
 		bottom = max(bottom, panelH)
 	}
 	s.placeNotes(notes, bottom)
@@ -138,7 +138,7 @@ func (l *graphLayout) arrange(style graphStyle) bool {
 	for i := range l.Versions {
 		l.boxW = max(l.boxW, l.versionWidth(&l.Versions[i]))
 	}
-	pitch := l.boxW + 2*l.r.Sign
+	pitch := l.boxW + 2*l.r.BracketWidth
 	for _, row := range l.rows {
 		families := l.families(row)
 		slices.SortStableFunc(families, func(a, b []int) int { return l.meanX(l.Versions[a[0]].Parents) - l.meanX(l.Versions[b[0]].Parents) })
@@ -150,7 +150,7 @@ func (l *graphLayout) arrange(style graphStyle) bool {
 				free = l.xs[i] + pitch
 			}
 			from, to := l.extent(slices.Concat(family, parents))
-			if from <= lineEnd+l.r.Sign {
+			if from <= lineEnd+l.r.BracketWidth {
 				return false
 			}
 			lineEnd = to
@@ -188,9 +188,9 @@ func (l *graphLayout) versionWidth(v *chart.Version) int {
 	case 1:
 		return l.width(slices.Concat(chart.Text{v.Value}, vector))
 	case 3:
-		return max(heading, l.width(vector)) + 4*l.r.Sign
+		return max(heading, l.width(vector)) + 4*l.r.BracketWidth
 	}
-	return max(heading, l.width(vector), l.width(v.Fate)) + 4*l.r.Sign
+	return max(heading, l.width(vector), l.width(v.Fate)) + 4*l.r.BracketWidth
 }
 
 func (l *graphLayout) model(i int) diagram.Placed {
@@ -217,7 +217,7 @@ func (l *graphLayout) placeEdges(family []int, y int) {
 		return
 	}
 	colour := chart.Span{Style: chart.Faint}
-	middle := (l.boxW - l.r.Sign) / 2
+	middle := (l.boxW - l.r.BracketWidth) / 2
 	bus := y - l.style.edges*l.r.Line
 	for _, p := range parents {
 		l.stroke(l.xs[p]+middle, bus-l.r.Line, l.xs[p]+middle, bus, colour, "")
@@ -240,7 +240,7 @@ func (l *graphLayout) pathColour(i int) chart.Span {
 
 // placeVersion places a version at y. Its box is heavy until it is replaced.
 func (l *graphLayout) placeVersion(i, y int) {
-	v, x, unit, line := &l.Versions[i], l.xs[i], l.r.Sign, l.r.Line
+	v, x, unit, line := &l.Versions[i], l.xs[i], l.r.BracketWidth, l.r.Line
 	vector, model := v.Vector.At(l.style.detail), l.model(i)
 	if l.style.lines == 1 {
 		l.write(x, y, slices.Concat(chart.Text{v.Value}, vector), model)
@@ -271,12 +271,12 @@ func (l *graphLayout) measureComparison() (w, h int) {
 		return 0, 0
 	}
 	xs := l.comparisonColumns()
-	w = max(xs[len(xs)-1], l.width(c.Title), minPanelWidth*l.r.Sign)
+	w = max(xs[len(xs)-1], l.width(c.Title), minPanelWidth*l.r.BracketWidth)
 	lines := 3 + len(c.Rows)
 	for _, remark := range c.Remarks {
 		lines += len(l.wrap(remark, w))
 	}
-	return w + 2*l.r.Sign, lines * l.r.Line
+	return w + 2*l.r.BracketWidth, lines * l.r.Line
 }
 
 // minPanelWidth is the width in cells that leaves room for a comparison's remarks.
@@ -290,7 +290,7 @@ func (l *graphLayout) comparisonColumns() []int {
 		for _, row := range l.Comparison.Rows {
 			w = max(w, l.width(row[k]))
 		}
-		xs = append(xs, xs[k]+w+l.r.Sign)
+		xs = append(xs, xs[k]+w+l.r.BracketWidth)
 	}
 	return xs
 }
@@ -300,20 +300,20 @@ func (l *graphLayout) placeComparison(x, height int) {
 	c, xs := l.Comparison, l.comparisonColumns()
 	w, _ := l.measureComparison()
 	l.stroke(x, 0, x, height-l.r.Line, chart.Span{Style: chart.Faint}, "")
-	x += 2 * l.r.Sign
+	x += 2 * l.r.BracketWidth
 	l.write(x, 0, c.Title, nowhere)
 	y := 2 * l.r.Line
 	for _, row := range c.Rows {
 		label := nowhere
-		label.Named = len(row[0]) > 0 && slices.Contains(l.Named, engine.NodeID(row[0][0].Owner))
+		label.IsMentioned = len(row[0]) > 0 && slices.Contains(l.MentionedNodes, engine.NodeID(row[0][0].Owner))
 		l.write(x, y, row[0], label)
 		for k := 1; k < len(row); k++ {
-			l.write(x+(xs[k]+xs[k+1]-l.r.Sign-l.width(row[k]))/2, y, row[k], nowhere)
+			l.write(x+(xs[k]+xs[k+1]-l.r.BracketWidth-l.width(row[k]))/2, y, row[k], nowhere)
 		}
 		y += l.r.Line
 	}
 	for _, remark := range c.Remarks {
-		for _, line := range l.wrap(remark, w-2*l.r.Sign) {
+		for _, line := range l.wrap(remark, w-2*l.r.BracketWidth) {
 			y += l.r.Line
 			l.write(x, y, line, nowhere)
 		}

@@ -18,10 +18,10 @@ func (l *graphLayout) placeList(w, h int) (right, bottom int) {
 	}
 	xs := l.listColumns(detail, first)
 	right = l.placeTitle(l.wrap(l.title(detail, l.Omitted+first), w-l.r.Margin))
-	pitch := l.r.Line + l.r.Air/2
+	pitch := l.r.Line + l.r.RowPadding/2
 	yOf := func(i int) int { return (i - first + titleLines) * pitch }
 	tracks := l.assignTracks(first)
-	xOf := func(i int) int { return l.r.Margin + 2*l.r.Sign*tracks[i] }
+	xOf := func(i int) int { return l.r.Margin + 2*l.r.BracketWidth*tracks[i] }
 	for i := first; i < len(l.Versions); i++ {
 		v, y := &l.Versions[i], yOf(i)
 		for _, p := range v.Parents {
@@ -39,7 +39,7 @@ func (l *graphLayout) placeList(w, h int) (right, bottom int) {
 		}
 		l.write(xOf(i), y, chart.Text{dot}, l.model(i))
 		for k, text := range l.listCells(v, detail) {
-			if xs[k+1]-l.r.Sign <= w || k < 2 {
+			if xs[k+1]-l.r.BracketWidth <= w || k < 2 {
 				right = max(right, l.write(xs[k]+l.chipIndent(k, v), y, text, l.model(i)))
 			}
 		}
@@ -56,18 +56,18 @@ func (l *graphLayout) chipIndent(k int, v *chart.Version) int {
 	if k > 0 || v.Value.Has(chart.Filled) {
 		return 0
 	}
-	return l.r.Sign
+	return l.r.BracketWidth
 }
 
 // listColumns returns the x of each column for the versions from first on, and the width last.
 func (l *graphLayout) listColumns(detail, first int) (xs [5]int) {
-	xs[0] = l.r.Margin + 2*l.r.Sign*(1+slices.Max(l.assignTracks(first)))
+	xs[0] = l.r.Margin + 2*l.r.BracketWidth*(1+slices.Max(l.assignTracks(first)))
 	for k := range 4 {
 		w := 0
 		for i := first; i < len(l.Versions); i++ {
 			w = max(w, 2*l.chipIndent(k, &l.Versions[i])+l.width(l.listCells(&l.Versions[i], detail)[k]))
 		}
-		xs[k+1] = xs[k] + w + l.r.Sign
+		xs[k+1] = xs[k] + w + l.r.BracketWidth
 	}
 	return xs
 }

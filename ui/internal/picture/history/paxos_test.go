@@ -77,8 +77,8 @@ func TestAnswerAboutLaterQuorumsFollowsTheConfiguration(t *testing.T) {
 
 func TestLocalViewAndCoverHideWhatTheNodeCannotKnow(t *testing.T) {
 	end := last(playScript(t, "synod: 1\nprotocol: paxos\n---"+chosenByTwo))
-	expect(t, draw(View{At: end, Covers: true}), "accepted pear", "!chosen", "!Can a later")
-	expect(t, draw(View{At: end, Asks: true}), "★ pear is chosen", "!Can a later")
+	expect(t, draw(View{At: end, HidesGlobalFacts: true}), "accepted pear", "!chosen", "!Can a later")
+	expect(t, draw(View{At: end, HasOpenQuestion: true}), "★ pear is chosen", "!Can a later")
 	expect(t, draw(View{At: end, Viewer: "P1"}), "promise quorum", "!accepted", "!chosen")
 	expect(t, draw(View{At: end, Viewer: "A3"}), "No ballot has begun", "!pear")
 	if own := draw(View{At: end, Viewer: "A1"}); strings.Count(own, "accepted pear") != 1 || strings.Contains(own, "quorum") {

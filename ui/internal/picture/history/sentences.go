@@ -69,7 +69,7 @@ func describeGraph(g *chart.Graph) (lines []string) {
 			text += ". It replaces " + prose.List(prose.FormatEach(v.Parents, func(p int) string { return g.Versions[p].Value.Text }))
 		}
 		if i == 0 {
-			lines = append(lines, narrate.Capital(g.Title[0].String())+". "+describeOmitted(g.Omitted))
+			lines = append(lines, narrate.Capitalize(g.Title[0].String())+". "+describeOmitted(g.Omitted))
 		}
 		lines = append(lines, text+".")
 	}

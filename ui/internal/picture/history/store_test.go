@@ -17,7 +17,7 @@ func TestStaleReadShowsBothQuorums(t *testing.T) {
 	end := last(playPreset(t, "stale-read"))
 	expect(t, draw(View{At: end}), "write quorum", "read quorum", "→ soup: stale", "after the get",
 		"✗ Stale read: c2 gets soup, although the put of pasta had finished.", "share no node", "does not exceed N = 3")
-	expect(t, draw(View{At: end, Covers: true}), "read quorum", "!stale", "!Stale")
+	expect(t, draw(View{At: end, HidesGlobalFacts: true}), "read quorum", "!stale", "!Stale")
 	expect(t, draw(View{At: last(playPreset(t, "sloppy-quorum"))}), "for B", "the fallback nodes E and F.")
 	expect(t, draw(View{At: last(playPreset(t, "read-repair"))}), "in both", "repaired", "2 + 2 > N = 3, so they must overlap.")
 }

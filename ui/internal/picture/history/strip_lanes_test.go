@@ -90,7 +90,7 @@ func TestStripLinesCellsUpWithTheirHeadings(t *testing.T) {
 	starts := findLaneStarts(v, 120)
 	for _, e := range Of(v).Place(cells.Ruler, 120, stripHeight).Placed {
 		continuesLine := e.Text == e.Key || strings.HasPrefix(e.Text, "(")
-		if e.What != diagram.Stroke && e.Key != "" && !continuesLine && !slices.Contains(starts[e.Key], e.X) {
+		if e.Kind != diagram.Stroke && e.Key != "" && !continuesLine && !slices.Contains(starts[e.Key], e.X) {
 			t.Errorf("got %q at %d, want it at one of %v:\n%s", e.Text, e.X, starts[e.Key], drawIn(v, 120, stripHeight))
 		}
 	}

@@ -36,7 +36,7 @@ func (n *Network) makeRoomForVersions(w, beside *engine.World) {
 	}
 
 	keys := n.subjectOf(w).Store.Keys
-	contents := n.readContents(&View{View: diagram.View{World: w, Beside: beside}}, nil)
+	contents := n.readContents(&View{View: diagram.View{World: w, Compared: beside}}, nil)
 
 	room := n.versionRoom
 	room.keys = max(room.keys, len(keys))

@@ -104,7 +104,7 @@ func (c *cluster) listViews() []*network.View {
 	flight := running.At.State().Flight()
 	for _, m := range flight[:min(len(flight), 5)] {
 		picking.Next = m.Choice(engine.DropMsg)
-		picking.Press = append(picking.Press, picking.Next)
+		picking.NumberedChoices = append(picking.NumberedChoices, picking.Next)
 	}
 	picking.IsPicking, picking.IsSelection = true, true
 	return []*network.View{running, paused, {At: running.At}, picking}
@@ -157,7 +157,7 @@ func TestBlockedMessageSaysSoAndKeepsItsNumber(t *testing.T) {
 	wantText(t, linesOf(pic, "A3"), "Prepare 1.P1 cut off")
 
 	v := r.view()
-	v.Press = []engine.Choice{parseChoice(t, "drop P1>A1"), parseChoice(t, "drop P1>A2"), parseChoice(t, "drop P1>A3")}
+	v.NumberedChoices = []engine.Choice{parseChoice(t, "drop P1>A1"), parseChoice(t, "drop P1>A2"), parseChoice(t, "drop P1>A3")}
 	wantText(t, linesOf(r.net.Layout(v, 80, 17), "A3"), "3 P1's Prepare 1.P1 ✂")
 }
 

@@ -173,7 +173,7 @@ func (t *logColumns) hasDispute(index int) bool {
 // when the first host learns it.
 func (t *logColumns) isJustCommitted(index int) bool {
 	wasKnown := func(c *content) bool { return c.log.at(index).isKnown() && !c.log.at(index).isJustLearned }
-	return t.Before != nil && t.Beside == nil && !t.hasCommitFact(t.Before, index) && !slices.ContainsFunc(t.cards, wasKnown)
+	return t.Before != nil && t.Compared == nil && !t.hasCommitFact(t.Before, index) && !slices.ContainsFunc(t.cards, wasKnown)
 }
 
 // hasCommitFact reports whether a state has the fact that an index is committed.

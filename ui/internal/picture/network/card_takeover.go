@@ -57,7 +57,7 @@ func (t *logColumns) describeTakeover(slots []subject.OpenSlot, count int) (line
 	for _, slot := range slots {
 		reports, conclusions, summaries := t.describeSlot(slot)
 		switch number := "#" + itoa(slot.Index); {
-		case t.Asks: // the conclusion may be the answer
+		case t.HasOpenQuestion: // the conclusion may be the answer
 			lines = append(lines, reports)
 		case count >= 2*len(slots):
 			lines = append(lines, reports, conclusions)
@@ -103,7 +103,7 @@ func joinAfter(start string, items []Line) (line Line) {
 // formatVote returns a reported vote with its ballot. The vote that the leader proposes again is filled.
 func (t *logColumns) formatVote(slot subject.OpenSlot, vote engine.Entry) Line {
 	text := strings.TrimSpace(t.displayText(vote.Text) + " " + t.formatTag(vote.Tint))
-	if text != "" && vote == slot.Highest && slot.Proposal.Value == vote.Value && !t.Asks {
+	if text != "" && vote == slot.Highest && slot.Proposal.Value == vote.Value && !t.HasOpenQuestion {
 		return Line{{Text: text, Style: t.tintHue(vote.Tint) | Filled | Bold}}
 	}
 	return bold(cmp.Or(text, "no vote"))

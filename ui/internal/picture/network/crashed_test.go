@@ -98,7 +98,7 @@ func playElectionAfterCrash(t *testing.T, header string) (*playedRun, *network.V
 
 func TestCrashedLeaderLeavesThePictureToAQuestionAboutTheElection(t *testing.T) {
 	r, v := playElectionAfterCrash(t, fiveServersHeader)
-	v.Asks = true
+	v.HasOpenQuestion = true
 	pic := r.net.Layout(v, 80, 14)
 	for _, c := range pic.Chips {
 		if c.Route.From != "S2" || c.Y != cardOf(pic, c.Route.To).Y {

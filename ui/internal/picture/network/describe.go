@@ -16,7 +16,7 @@ const maxSpokenMessages = 3
 func (n *Network) Describe(v *View) (sentences []string) {
 	view := n.completeView(v)
 	var status []string
-	for _, item := range n.Summary(&view) {
+	for _, item := range n.StatusForExport(&view) {
 		if !item.isPartition {
 			status = append(status, cmp.Or(item.words, item.Long.String()))
 		}

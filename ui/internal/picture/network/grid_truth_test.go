@@ -227,6 +227,6 @@ func TestQuestionKeepsTheMessagesThatLedToIt(t *testing.T) {
 	r := play(t, multiPaxosHeader, append(slices.Clip(firstLeader), "call c1 put x soup via S1", "deliver c1>S1",
 		"call c2 put x fig via S1", "deliver c2>S1", "deliver S1>A2 accept 1.S1/2")...)
 	v := r.view()
-	v.Asks = true
+	v.HasOpenQuestion = true
 	wantText(t, linesOf(r.net.Layout(v, 80, 15), "S2"), "slot 1: x=soup")
 }

@@ -77,7 +77,7 @@ func TestOpenQuestionHidesTheAnswer(t *testing.T) {
 	r := play(t, paxosHeader, pearChosen...)
 	v := r.view()
 	wantText(t, r.screen(v)+statusText(r.net, v), "1.P1 pear★", "★ chosen", "pear chosen", "○○ 0 of 2")
-	v.Covers, v.Asks, v.Asked = true, true, "L1"
+	v.HidesGlobalFacts, v.HasOpenQuestion, v.Asked = true, true, "L1"
 	covered := r.screen(v) + statusText(r.net, v) + strings.Join(r.net.Describe(v), "\n")
 	wantText(t, covered, "accepts  ○○", " L1 ? ")
 	wantNoText(t, covered, "★", "chosen", "○○ 0 of 2")
@@ -140,7 +140,7 @@ func TestAnyChoiceCanBeNext(t *testing.T) {
 func TestNumberKeysAndPicks(t *testing.T) {
 	r := play(t, paxosHeader, firstPromise...)
 	v := r.view()
-	v.Press = []engine.Choice{parseChoice(t, "deliver P1>A3 prepare"), parseChoice(t, "fire P1 retry")}
+	v.NumberedChoices = []engine.Choice{parseChoice(t, "deliver P1>A3 prepare"), parseChoice(t, "fire P1 retry")}
 	v.Picks, v.Highlight = map[engine.HostID]string{"A2": "4"}, []engine.NodeID{"L1"}
 	wantText(t, r.screen(v), "1 Prepare 1.P1 ▶", "2 retry timer", " 4  A2 ")
 	if got := cardOf(r.net.Layout(v, 120, 28), "L1").Style; got != network.Select {
@@ -155,9 +155,9 @@ func TestClicksFindCardsChipsAndLinks(t *testing.T) {
 	link := pic.Links[slices.IndexFunc(pic.Links, func(l network.Link) bool { return l.From == "A1" && l.To == "L1" })]
 	linkX, linkY := link.Path[3].Cell()
 	for want, got := range map[canvas.Target]canvas.Target{
-		network.Target{Host: "A2"}:                                         screen.At(card.X+card.W/2, card.Y+1),
-		network.Target{Host: "A1", Peer: "L1"}:                             screen.At(linkX, linkY),
-		network.Target{Choice: chip.Messages[0].Choice(engine.DeliverMsg)}: screen.At(chip.X+1, chip.Y),
+		network.Target{Host: "A2"}:                                         screen.TargetAt(card.X+card.W/2, card.Y+1),
+		network.Target{Host: "A1", Peer: "L1"}:                             screen.TargetAt(linkX, linkY),
+		network.Target{Choice: chip.Messages[0].Choice(engine.DeliverMsg)}: screen.TargetAt(chip.X+1, chip.Y),
 	} {
 		if got != want {
 			t.Errorf("got target %+v, want %+v", got, want)
@@ -168,7 +168,7 @@ func TestClicksFindCardsChipsAndLinks(t *testing.T) {
 func TestLocalViewShowsOnlyWhatTheNodeKnows(t *testing.T) {
 	r := play(t, paxosHeader, append(firstPromise[:3:3], "crash A3", "cut P2 A2")...)
 	v := r.view()
-	v.Eyes = &diagram.Eyes{Node: "P1", Sight: timeline.NewEye("P1").At(r.last)}
+	v.LocalView = &diagram.LocalView{Node: "P1", Sight: timeline.NewEye("P1").At(r.last)}
 	screen := r.screen(v) + strings.Join(r.net.Describe(v), "\n")
 	wantText(t, screen, "●○ 1 of 2", "said Promise 1.P1", "was sent Prepare 1.P1")
 	wantNoText(t, screen, "promised", "down", "cut", "▶", "In flight")
@@ -177,7 +177,7 @@ func TestLocalViewShowsOnlyWhatTheNodeKnows(t *testing.T) {
 func TestComparedRunMarksDifferences(t *testing.T) {
 	r, other := play(t, paxosHeader, firstPromise[:2]...), play(t, paxosHeader, firstPromise[:1]...)
 	v := r.view()
-	v.Beside = other.last.World
+	v.Compared = other.last.World
 	if screen := r.screen(v); strings.Count(screen, "≠ promised") != 1 || strings.Count(screen, "≠") != 1 {
 		t.Errorf("got\n%s\nwant only A1's promise marked", screen)
 	}

@@ -57,7 +57,7 @@ func (f *facts) findEvidence() (marks []chart.Mark) {
 	if history.Exists(f.sys) {
 		marks = history.Of(history.View{At: f.At}).Evidence()
 	}
-	if marks != nil || narrate.NewViolation(f.At) < 0 {
+	if marks != nil || narrate.FindNewViolation(f.At) < 0 {
 		return marks
 	}
 	step := f.tracker.Step(f.At)
@@ -74,6 +74,6 @@ func (f *facts) findEvidence() (marks []chart.Mark) {
 
 // isWrongReply reports whether a step has delivered a reply to a client, and so violated a property.
 func (f *facts) isWrongReply(s *engine.Step) bool {
-	isLastStep := f.showsViolation() && s == f.lastStep() && narrate.NewViolation(f.At) >= 0
+	isLastStep := f.showsViolation() && s == f.lastStep() && narrate.FindNewViolation(f.At) >= 0
 	return isLastStep && f.isClientGroup(f.byID[s.Taken.To].group)
 }

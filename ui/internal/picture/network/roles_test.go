@@ -126,7 +126,7 @@ func TestLocalViewHasACoordinatorOnlyWhileItsNodeHasTheRequest(t *testing.T) {
 		viewer      engine.NodeID
 		step, roles int
 	}{{"dev2", 1, 0}, {"dev2", 4, 1}, {"dev2", 6, 0}, {"dev4", 4, 0}, {"c1", 4, 0}} {
-		v := &network.View{At: r.points[test.step], View: diagram.View{Eyes: &diagram.Eyes{Node: test.viewer}}}
+		v := &network.View{At: r.points[test.step], View: diagram.View{LocalView: &diagram.LocalView{Node: test.viewer}}}
 		if pic := r.net.Layout(v, 80, 17); len(listRoles(pic)) != test.roles {
 			t.Errorf("%s at step %d: want %d coordinators, got\n%s", test.viewer, test.step, test.roles, paint(pic, false))
 		}
@@ -197,7 +197,7 @@ func TestClickOnACoordinatorMeansItsNode(t *testing.T) {
 	r := playAll(t, replicasHeader(5), putViaB)
 	pic := r.net.Layout(r.view(), 80, 17)
 	role := pic.Cards[slices.IndexFunc(pic.Cards, func(c network.Card) bool { return c.IsRole })]
-	if got := paint(pic, false).At(role.X+3, role.Y+1); got != (network.Target{Host: "dev2"}) {
+	if got := paint(pic, false).TargetAt(role.X+3, role.Y+1); got != (network.Target{Host: "dev2"}) {
 		t.Errorf("got the target %v, want the node dev2", got)
 	}
 }

@@ -114,7 +114,7 @@ func TestChoiceOnAReplicaLeavesItsQuorum(t *testing.T) {
 func TestLocalViewOfAReplicaNamesOnlyItsOwnKeys(t *testing.T) {
 	r := playAll(t, replicasHeader(5), complete("c1 put cart eggs via dev1"), []string{"call c1 put lunch soup via dev1", "deliver c1>dev1"})
 	v := r.view()
-	v.Eyes = &diagram.Eyes{Node: "dev3"}
+	v.LocalView = &diagram.LocalView{Node: "dev3"}
 	for _, size := range storePictures {
 		screen := paint(r.net.Layout(v, size[0], size[1]), false).String()
 		wantText(t, screen, "cart: eggs")
@@ -125,11 +125,11 @@ func TestLocalViewOfAReplicaNamesOnlyItsOwnKeys(t *testing.T) {
 func TestComparisonCutsNoSibling(t *testing.T) {
 	r := playAll(t, replicasHeader(5), []string{"call c1 put lunch cheese via dev1"}, complete("c2 put lunch noodles via dev5"))
 	v := r.view()
-	v.Beside = r.points[0].World
+	v.Compared = r.points[0].World
 	for _, size := range storePictures {
 		pic := r.net.Layout(v, size[0], size[1])
 		wantText(t, linesOf(pic, "dev3"), "≠ cheese", "≠ noodles")
-		if cardOf(pic, "dev3").Cut {
+		if cardOf(pic, "dev3").IsTruncated {
 			t.Errorf("got a version that is cut:\n%s", paint(pic, false))
 		}
 	}

@@ -107,7 +107,7 @@ func TestHashRingShowsReplicasAndFallback(t *testing.T) {
 
 	isBraille := func(r rune) bool { return r > 0x2800 && r <= 0x28ff }
 	v := r.view()
-	v.Box = true
+	v.UsesBoxDrawing = true
 	if !strings.ContainsFunc(r.rowsScreen(), isBraille) || strings.ContainsFunc(paint(r.net.Layout(v, 80, 17), false).String(), isBraille) {
 		t.Error("want the ring in braille unless box characters are asked for")
 	}

@@ -55,7 +55,7 @@ func TestRealSystemsShowTheirSubject(t *testing.T) {
 		v := r.viewAt(c.step)
 		wantText(t, paint(r.net.Layout(v, 80, 17), false).String(), c.want...)
 
-		v.Covers = true
+		v.HidesGlobalFacts = true
 		wantNoText(t, paint(r.net.Layout(v, 80, 17), false).String(), "applied it", "held by", "requeued", "watermark")
 	}
 }

@@ -36,11 +36,11 @@ func crowdedRun(t testing.TB, steps int) *fixture {
 func drawFrame(c *canvas.Canvas, v *pane.View) {
 	c.Clear()
 	at := func(x, y, w, h int) *canvas.Canvas { return c.In(canvas.Rect{X: x, Y: y, W: w, H: h}) }
-	pane.SpaceTime(at(0, 0, 130, 40), v)
-	pane.Next(at(131, 0, 69, 40), v)
-	pane.What(at(0, 41, 200, 6), v)
-	pane.Properties(at(0, 48, 200, 3), v)
-	pane.Timeline(at(0, 52, 200, 7), v)
+	pane.DrawSequence(at(0, 0, 130, 40), v)
+	pane.DrawNextSteps(at(131, 0, 69, 40), v)
+	pane.DrawCaption(at(0, 41, 200, 6), v)
+	pane.DrawProperties(at(0, 48, 200, 3), v)
+	pane.DrawTimeline(at(0, 52, 200, 7), v)
 }
 
 func BenchmarkFrame(b *testing.B) {
@@ -62,7 +62,7 @@ func BenchmarkJump(b *testing.B) {
 	c := canvas.New(200, 60, canvas.Dark(), false)
 	for i := 0; b.Loop(); i++ {
 		s.run.Seek(i * 977 % 100_000)
-		s.cache, s.still = pane.Cache{}, pane.Still{}
+		s.cache, s.still = pane.Cache{}, pane.ScrollState{}
 		drawFrame(c, s.view())
 	}
 }
@@ -76,10 +76,10 @@ func BenchmarkCluster(b *testing.B) {
 			v, c := s.view(), canvas.New(200, 60, canvas.Dark(), false)
 			for b.Loop() {
 				if anew {
-					v.Cache.Changed()
+					v.Cache.Invalidate()
 				}
 				c.Clear()
-				pane.Cluster(c, v)
+				pane.DrawGrid(c, v)
 			}
 		})
 	}

@@ -13,11 +13,11 @@ import (
 	"synod/ui/internal/picture/canvas"
 )
 
-// Branches draws the branches as a tree: where each forks, with which choice, its length and its
+// DrawBranches draws the branches as a tree: where each forks, with which choice, its length and its
 // outcome.
-func Branches(c *canvas.Canvas, v *View) {
+func DrawBranches(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
-	branches := Tree(v.Timeline)
+	branches := ListBranches(v.Timeline)
 	selected := max(0, slices.Index(branches, v.Branch))
 
 	linesOf := branchRenderer(v, w)
@@ -27,7 +27,7 @@ func Branches(c *canvas.Canvas, v *View) {
 	colors := newPalette(v.World.System())
 	y := -scrolledOff
 	for i := first; i < len(branches) && y < h; i++ {
-		clickable := c.Aim(PointTarget{branches[i].Tip()})
+		clickable := c.WithTarget(PointTarget{branches[i].Tip()})
 		for _, l := range linesOf(branches[i]) {
 			if y >= 0 && y < h {
 				clickable.Blank(canvas.Rect{Y: y, W: w, H: 1})
@@ -82,8 +82,8 @@ func countWhollyVisible(n, first, scrolledOff, h int, heightOf func(block int) i
 	return visible
 }
 
-// Tree returns the branches in depth-first order, each after its parent.
-func Tree(t *timeline.Timeline) []*timeline.Branch {
+// ListBranches returns the branches in depth-first order, each after its parent.
+func ListBranches(t *timeline.Timeline) []*timeline.Branch {
 	var out []*timeline.Branch
 	var below func(b *timeline.Branch)
 	below = func(b *timeline.Branch) {
@@ -98,7 +98,7 @@ func Tree(t *timeline.Timeline) []*timeline.Branch {
 	return out
 }
 
-// branchLines returns the entry of one branch in Branches.
+// branchLines returns the entry of one branch in DrawBranches.
 func branchLines(v *View, b *timeline.Branch, w int) []line {
 	depth := 0
 	for o := b; o.Fork != nil; o = o.Fork.Branch {

@@ -16,7 +16,7 @@ import (
 )
 
 // Cache holds text and layout between frames. What depends only on a point never goes stale; the
-// rest is dropped by Changed. The zero value is ready to use. Keep one for the lifetime of a
+// rest is dropped by Invalidate. The zero value is ready to use. Keep one for the lifetime of a
 // timeline.
 type Cache struct {
 	steps     map[*timeline.Point]stepText
@@ -33,7 +33,7 @@ type Cache struct {
 	row       moments.RowCache
 }
 
-// sceneCache holds the last scene. It outlasts Cache.Changed, because a running cluster has many
+// sceneCache holds the last scene. It outlasts Cache.Invalidate, because a running cluster has many
 // frames for each step.
 type sceneCache struct {
 	scene    *diagram.Scene
@@ -50,17 +50,17 @@ type nodeFactCache struct {
 	facts []string
 }
 
-// frameCache holds the results that are valid until Cache.Changed.
+// frameCache holds the results that are valid until Cache.Invalidate.
 type frameCache struct {
 	what     byWidth[*whatContent]
 	previews byWidth[[]line]
-	parcels  *[]diagram.Parcel
+	parcels  *[]diagram.MessageGroup
 	board    *propertyBoard
 }
 
-// Changed drops the results that depend on more than a point. Call it after every user action, but
+// Invalidate drops the results that depend on more than a point. Call it after every user action, but
 // not for the frames of an animation.
-func (c *Cache) Changed() { c.frame = frameCache{} }
+func (c *Cache) Invalidate() { c.frame = frameCache{} }
 
 // byWidth memoises a value for a few widths.
 type byWidth[T any] []struct {
@@ -134,12 +134,12 @@ func (v *View) visibleStepText(p *timeline.Point) stepText {
 	if p == v.Point && p.Parent != nil && v.isCovered(CoverSentence) {
 		return v.hiddenStep()
 	}
-	if p == v.Point && v.Held {
+	if p == v.Point && v.HidesOutcome {
 		t := v.cachedStepText(p)
 		return stepText{Sentence: narrate.Sentence{Did: t.Did}}
 	}
 	t := v.cachedStepText(p)
-	if v.Source == nil || v.Detour || (!v.Terse && !v.Far) { // off the script, a counterexample may end with one of them
+	if v.Source == nil || v.Detour || (!v.Terse && !v.IsProjected) { // off the script, a counterexample may end with one of them
 		t.events = slices.Concat(t.events, t.asides)
 	}
 	if p == v.Point && v.awaitsAnswer() {
@@ -216,7 +216,7 @@ func (v *View) stepMarks(line []*timeline.Point) []stepMark {
 			host = sys.HostOf(at)
 		}
 		m := stepMark{p: p, mark: markOf(p), host: host}
-		if (p.Step+1)%zoomSteps[Farthest-1] == 0 {
+		if (p.Step+1)%zoomSteps[MaxZoom-1] == 0 {
 			m.world = p.State()
 		}
 		c.marks = append(c.marks, m)
@@ -256,7 +256,7 @@ func newStepText(p *timeline.Point) stepText {
 	}
 
 	t := stepText{Sentence: account.Sentence, refusal: narrate.Refusal(account.Step), consequence: account.Effect}
-	eventsNotInReason := account.BesideWhy() // leaves out the state lost in a crash, which the reason describes
+	eventsNotInReason := account.EventsBesideReason() // leaves out the state lost in a crash, which the reason describes
 	for _, e := range eventsNotInReason {
 		switch {
 		case e.Kind == narrate.Blocked:
@@ -282,7 +282,7 @@ func formatEvent(e narrate.Event, p *timeline.Point) event {
 		node:             cmp.Or(e.Node, p.Choice.Actor()),
 		style:            canvas.Good.Bold(),
 		kind:             e.Kind,
-		isLocalMilestone: isKnownToNode && e.Kind == narrate.Concluded && !e.IsDecision,
+		isLocalMilestone: isKnownToNode && e.Kind == narrate.MilestoneReached && !e.IsDecision,
 		isOwnDecision:    isKnownToNode && e.IsDecision,
 	}
 
@@ -296,7 +296,7 @@ func formatEvent(e narrate.Event, p *timeline.Point) event {
 		ev.style = canvas.Plain.Bold()
 	case e.Kind == narrate.Violated && e.IsAside: // a lemma, or a property that was not promised
 		ev.glyph = "·"
-		ev.text = cmp.Or(e.Breach, "‘"+e.Name+"’ no longer holds") + ": " + e.Text // a name such as P2b needs its words
+		ev.text = cmp.Or(e.Anomaly, "‘"+e.Name+"’ no longer holds") + ": " + e.Text // a name such as P2b needs its words
 		ev.style = canvas.Plain
 	case e.Kind == narrate.Violated:
 		ev.text = nameViolation(e) + ": " + e.Text
@@ -310,6 +310,6 @@ func formatEvent(e narrate.Event, p *timeline.Point) event {
 // nameViolation returns a label such as "a stale read" or "agreement is violated". The event has only the names of
 // the property and of its anomaly, which are all that the engine needs to word the label.
 func nameViolation(e narrate.Event) string {
-	property := engine.Property{Name: e.Name, Breach: e.Breach}
+	property := engine.Property{Name: e.Name, Breach: e.Anomaly}
 	return property.Broke()
 }

@@ -14,7 +14,7 @@ import (
 	"synod/ui/internal/text/textwidth"
 )
 
-// This file chooses the words that What and Stage show for the last step: those of its key moment, or
+// This file chooses the words that DrawCaption and DrawProjectorCaption show for the last step: those of its key moment, or
 // else its narration.
 
 // caption is a step's text in which Did is the headline and Why its reason.
@@ -69,7 +69,7 @@ func dropMilestonesIfViolated(events []event) []event {
 	if !slices.ContainsFunc(events, func(e event) bool { return e.kind == narrate.Violated }) {
 		return events
 	}
-	return slices.DeleteFunc(events, func(e event) bool { return e.kind == narrate.Concluded })
+	return slices.DeleteFunc(events, func(e event) bool { return e.kind == narrate.MilestoneReached })
 }
 
 // leadWithMainAction shortens the headline to the step's main action, if it has one, and moves the other actions to
@@ -192,7 +192,7 @@ func (v *View) momentCaption(t stepText) caption {
 	// Any headline covers the node's own milestones. The headline of a decision covers the other milestones too.
 	coversAllMilestones := m.Kind == explain.Decided || (v.isShortCaption() && m.IsDecision())
 	t.events = slices.DeleteFunc(slices.Clone(t.events), func(e event) bool {
-		return e.isLocalMilestone || (coversAllMilestones && e.kind == narrate.Concluded)
+		return e.isLocalMilestone || (coversAllMilestones && e.kind == narrate.MilestoneReached)
 	})
 
 	c := caption{stepText: t}
@@ -256,7 +256,7 @@ func (v *View) formatHeadlineInStyle(headline string, style canvas.Style) line {
 	return l
 }
 
-// newRunningCaption returns the content of the What pane while the run moves.
+// newRunningCaption returns the content of the caption pane while the run moves.
 func newRunningCaption(v *View, w int) *whatContent {
 	c := v.captionText(false)
 	content := &whatContent{reason: c.rankedReason()}

@@ -16,22 +16,22 @@ import (
 // This file adapts a View, with the user's selection, covers and node order, to ui/internal/picture/diagram, which
 // lays out the picture.
 
-// Cluster draws the state grid: the hosts, their values and the messages in flight.
-func Cluster(c *canvas.Canvas, v *View) {
+// DrawGrid draws the state grid: the hosts, their values and the messages in flight.
+func DrawGrid(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
 	if w < 8 || h < 1 || v.World == nil {
 		return
 	}
 	plan, dropped := v.layOutScene(w, h)
-	brush := cells.Brush{Aim: v.clickTarget, Loud: v.Far, Lit: func(t *diagram.Placed) bool {
-		return (t.Mail != nil && t.Mail.Next) || (v.highlightsNode() && t.Node != "" && t.Mail == nil && slices.Contains(plan.Scene.Rows[t.Row].Nodes, v.Node))
+	brush := cells.Brush{TargetOf: v.clickTarget, EmphasizesFocus: v.IsProjected, IsSelected: func(t *diagram.Placed) bool {
+		return (t.InboxEntry != nil && t.InboxEntry.Next) || (v.highlightsNode() && t.Node != "" && t.InboxEntry == nil && slices.Contains(plan.Scene.Rows[t.Row].Nodes, v.Node))
 	}}
 	brush.Draw(c, plan)
 	if dropped > 0 {
 		c.Text(1, h-1, moreText(dropped)+" ("+v.keyOf("zoom")+")", canvas.Select)
 	}
 	if text := v.hiddenFooterText(); text != "" && dropped == 0 {
-		c.TextMax(1, min(plan.Feet, h-1), w-1, text, canvas.Select.Bold())
+		c.TextMax(1, min(plan.FooterY, h-1), w-1, text, canvas.Select.Bold())
 	}
 	if v.Travel != nil {
 		v.Travel.recordPaths(c, plan)
@@ -40,13 +40,13 @@ func Cluster(c *canvas.Canvas, v *View) {
 
 // highlightsNode reports whether the selected host is highlighted. On a projector it is only while
 // the grid has the focus.
-func (v *View) highlightsNode() bool { return !v.Far || v.Focus == OnCluster }
+func (v *View) highlightsNode() bool { return !v.IsProjected || v.Focus == OnCluster }
 
 // hiddenFooterText returns the placeholder for the decided values if they are hidden, and otherwise
 // "".
 func (v *View) hiddenFooterText() string {
 	switch {
-	case v.Fog != nil:
+	case v.LocalView != nil:
 		return fogObserver
 	case v.isCovered(CoverObserver):
 		return v.coverText(coverObserver)
@@ -57,12 +57,12 @@ func (v *View) hiddenFooterText() string {
 // layOutScene lays out the picture in w by h cells. It drops rows that do not fit and returns their
 // number.
 func (v *View) layOutScene(w, h int) (p *diagram.Plan, dropped int) {
-	on := v.sharedLayout().stageFor(w, h, v.Far, v.Small)
-	if v.Lines {
-		on.stage.Size = max(on.stage.Size, diagram.Bare)
+	on := v.sharedLayout().stageFor(w, h, v.IsProjected, v.SkippedRulers)
+	if v.IsFrameless {
+		on.stage.Density = max(on.stage.Density, diagram.Frameless)
 	}
-	if v.Fog != nil || (v.Apart != nil && v.Apart.Beside != nil) { // reserve no space for other steps of the run
-		on.stage = diagram.Stage{Size: on.stage.Size}
+	if v.LocalView != nil || (v.Diff != nil && v.Diff.Other != nil) { // reserve no space for other steps of the run
+		on.stage = diagram.SharedLayout{Density: on.stage.Density}
 	}
 	s := v.currentScene()
 	for p = s.Place(on.ruler, w, h, on.stage); p.H > h-min(dropped, 1) && len(s.Rows) > 1; dropped++ {
@@ -80,8 +80,8 @@ func (v *View) leastImportantRow(s *diagram.Scene) (at int) {
 	least := 1 << 10
 	for i := range s.Rows {
 		x, n := &s.Rows[i], 0
-		for k := range x.Mail {
-			if x.Mail[k].Next {
+		for k := range x.Inbox {
+			if x.Inbox[k].Next {
 				n += 8
 			}
 		}
@@ -91,7 +91,7 @@ func (v *View) leastImportantRow(s *diagram.Scene) (at int) {
 		if slices.ContainsFunc(x.Held, func(h diagram.Held) bool { return h.New }) || slices.ContainsFunc(x.Walls, func(w diagram.Wall) bool { return w.New }) {
 			n += 2
 		}
-		if x.Lies {
+		if x.InGrid {
 			n++
 		}
 		if n <= least {
@@ -103,16 +103,16 @@ func (v *View) leastImportantRow(s *diagram.Scene) (at int) {
 
 // currentScene returns the scene for this view.
 func (v *View) currentScene() *diagram.Scene {
-	shown := &diagram.View{World: v.World, Before: v.Before, Axis: v.sharedLayout().axis, Covers: v.Held || v.isCovered(CoverObserver)}
-	shown.Named, shown.Speaks = v.Subject.Nodes, v.Subject.Columns
+	shown := &diagram.View{World: v.World, Before: v.Before, Axis: v.sharedLayout().axis, HidesGlobalFacts: v.HidesOutcome || v.isCovered(CoverObserver)}
+	shown.MentionedNodes, shown.MentionedColumns = v.Subject.Nodes, v.Subject.Columns
 	if v.Order != nil {
 		shown.Order = v.Nodes()
 	}
-	shown.Quiet = v.Quiet
-	if v.About != nil {
-		shown.Point = *v.About
-	} else if v.Far {
-		shown.Point = v.visibleGist()
+	shown.HidesMessages = v.HidesMessages
+	if v.Highlight != nil {
+		shown.Focus = *v.Highlight
+	} else if v.IsProjected {
+		shown.Focus = v.visibleGist()
 		if v.isCovered(CoverSentence) && v.Before != nil { // show the previous state, with a question mark on the actor
 			shown.World, shown.Before, shown.Asked = v.Before, nil, narrate.Actor(v.World.System(), v.Point.Choice)
 		}
@@ -129,17 +129,17 @@ func (v *View) currentScene() *diagram.Scene {
 		shown.Next.Verb, shown.Next.N = engine.DeliverMsg, 0
 	}
 	switch {
-	case v.Fog != nil:
-		shown.Eyes = &diagram.Eyes{Node: v.Fog.Node, Sight: v.Fog.Sight}
-	case v.Apart != nil:
-		shown.Beside = v.Apart.Beside
+	case v.LocalView != nil:
+		shown.LocalView = &diagram.LocalView{Node: v.LocalView.Node, Sight: v.LocalView.Sight}
+	case v.Diff != nil:
+		shown.Compared = v.Diff.Other
 	}
-	if v.Cache == nil || shown.Named != nil || shown.Speaks != nil {
+	if v.Cache == nil || shown.MentionedNodes != nil || shown.MentionedColumns != nil {
 		return diagram.Of(shown)
 	}
-	of := sceneKey{shown.World, shown.Before, shown.Beside, Fog{}, shown.Next, shown.Point, shown.Covers, shown.Quiet, fmt.Sprint(shown.Order), shown.Asked}
-	if v.Fog != nil {
-		of.fog = *v.Fog
+	of := sceneKey{shown.World, shown.Before, shown.Compared, LocalView{}, shown.Next, shown.Focus, shown.HidesGlobalFacts, shown.HidesMessages, fmt.Sprint(shown.Order), shown.Asked}
+	if v.LocalView != nil {
+		of.fog = *v.LocalView
 	}
 	if c := &v.Cache.scene; c.scene == nil || c.key != of {
 		c.scene, c.key, c.measured = diagram.Of(shown), of, nil
@@ -150,7 +150,7 @@ func (v *View) currentScene() *diagram.Scene {
 // sceneKey identifies a cached scene.
 type sceneKey struct {
 	world, before, beside *engine.World
-	fog                   Fog
+	fog                   LocalView
 	next                  engine.Choice
 	point                 narrate.Gist
 	covers, quiet         bool
@@ -161,8 +161,8 @@ type sceneKey struct {
 // clickTarget returns the click target of an element: the row that delivers its message, or else
 // its node.
 func (v *View) clickTarget(t *diagram.Placed) canvas.Target {
-	if t.Mail != nil && t.Mail.Message != nil {
-		if i := v.deliveryRow(t.Mail.Message); i >= 0 {
+	if t.InboxEntry != nil && t.InboxEntry.Message != nil {
+		if i := v.deliveryRow(t.InboxEntry.Message); i >= 0 {
 			return RowTarget(i)
 		}
 	}
@@ -186,7 +186,7 @@ type sizedStage struct {
 	far   bool
 	size  int // index of the ruler, from the largest
 	ruler *diagram.Ruler
-	stage diagram.Stage
+	stage diagram.SharedLayout
 }
 
 // minHugeHeight is the height from which values can be drawn in large letters.
@@ -240,19 +240,19 @@ func (rl *runLayout) allScenes() []*diagram.Scene {
 	return all
 }
 
-// Call returns the short display name of a value in this run.
-func (v *View) Call(value string) string { return v.sharedLayout().axis.ShortName(value) }
+// NameValue returns the short display name of a value in this run.
+func (v *View) NameValue(value string) string { return v.sharedLayout().axis.ShortName(value) }
 
-// Pictured returns the run from which the column widths are measured.
-func (v *View) Pictured() []*timeline.Point { return v.sharedLayout().script }
+// MeasuredLine returns the run from which the column widths are measured.
+func (v *View) MeasuredLine() []*timeline.Point { return v.sharedLayout().script }
 
-// Alike makes two views use the same ruler when each is drawn in w by h cells.
-func Alike(v *[2]View, w, h int) {
+// MatchRulers makes two views use the same ruler when each is drawn in w by h cells.
+func MatchRulers(v *[2]View, w, h int) {
 	least := 0
 	for i := range v {
 		least = max(least, v[i].sharedLayout().stageFor(w, h, true, 0).size)
 	}
-	v[0].Small, v[1].Small = least, least
+	v[0].SkippedRulers, v[1].SkippedRulers = least, least
 }
 
 // stageFor returns the ruler and stage for pictures of w by h cells. For a projector (far) it picks
@@ -271,8 +271,8 @@ func (rl *runLayout) stageFor(w, h int, far bool, minSize int) sizedStage {
 		if (r == cells.Huge && h < minHugeHeight) || size < min(minSize, len(rulers)-1) {
 			continue
 		}
-		out = sizedStage{w, h, far, size, r, diagram.Settle(r, w, all, high)}
-		if out.stage.Size == 0 && len(all) > 0 && all[0].Place(r, w, h, out.stage).Whole() {
+		out = sizedStage{w, h, far, size, r, diagram.ChooseSharedLayout(r, w, all, high)}
+		if out.stage.Density == 0 && len(all) > 0 && all[0].Place(r, w, h, out.stage).FitsAllColumns() {
 			break
 		}
 	}
@@ -280,5 +280,7 @@ func (rl *runLayout) stageFor(w, h int, far bool, minSize int) sizedStage {
 	return out
 }
 
-// LeastLines returns the minimum height of the current picture at width w.
-func LeastLines(v *View, w int) int { return v.currentScene().Tall(cells.Ruler, w, diagram.Least) }
+// MinPictureHeight returns the minimum height of the current picture at width w.
+func MinPictureHeight(v *View, w int) int {
+	return v.currentScene().Height(cells.Ruler, w, diagram.Densest)
+}

@@ -22,7 +22,7 @@ func duelRun(t testing.TB) *fixture {
 // drawCluster returns a canvas with the picture and its click targets.
 func drawCluster(v *pane.View, w, h int) *canvas.Canvas {
 	c := canvas.New(w, h, canvas.Dark(), false)
-	pane.Cluster(c, v)
+	pane.DrawGrid(c, v)
 	return c
 }
 
@@ -63,11 +63,11 @@ func TestClusterClickTargets(t *testing.T) {
 	v := s.view()
 	for _, size := range [][2]int{{78, 9}, {118, 38}} {
 		c := drawCluster(v, size[0], size[1])
-		if got, want := c.At(findText(t, c, "◂ P1 accept")), pane.RowTarget(v.Selected); got != want {
+		if got, want := c.TargetAt(findText(t, c, "◂ P1 accept")), pane.RowTarget(v.Selected); got != want {
 			t.Errorf("a click on the selected message hits %v, want %v", got, want)
 		}
 		for text, node := range map[string]pane.NodeTarget{"P1  ": "P1", "A2  │": "A2", "█*": "A2", "accepted ○": "P1"} {
-			if got := c.At(findText(t, c, text)); got != node {
+			if got := c.TargetAt(findText(t, c, text)); got != node {
 				t.Errorf("a click on %q hits %v, want %v", text, got, node)
 			}
 		}
@@ -91,7 +91,7 @@ func TestClusterMarksDifferences(t *testing.T) {
 	if got := drawCluster(v, 118, 20).String(); strings.Contains(got, "≠") {
 		t.Errorf("without a comparison, want no ≠, got:\n%s", got)
 	}
-	v.Apart = &pane.Apart{Beside: other.view().World}
+	v.Diff = &pane.Diff{Other: other.view().World}
 	if got := drawCluster(v, 118, 20).String(); !strings.Contains(got, "[pear≠") ||
 		!strings.Contains(got, "◂ ≠P1 accept") || strings.Contains(got, "█≠") {
 		t.Errorf("compared with a vote for pear, want ≠ on the value and the message but not the wall, got:\n%s", got)

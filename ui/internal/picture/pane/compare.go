@@ -16,22 +16,22 @@ import (
 	"synod/ui/internal/text/textwidth"
 )
 
-// Beside is the input for drawing a comparison of two runs.
-type Beside struct {
-	Title [2]string // the title of each run
-	View  [2]View
-	Beat  timeline.Beat
-	Node  engine.NodeID // if set: the node that cannot distinguish the two states
-	Says  string        // with Node: the search result that found the second state
-	Fog   bool          // both are drawn in that node's local view
-	Over  int           // steps that the second run has taken after the first ended
+// Comparison is the input for drawing a comparison of two runs.
+type Comparison struct {
+	Title       [2]string // the title of each run
+	View        [2]View
+	Beat        timeline.Beat
+	Node        engine.NodeID // if set: the node that cannot distinguish the two states
+	TwinResult  string        // with Node: the search result that found the second state
+	IsLocalView bool          // both are drawn in that node's local view
+	ExtraSteps  int           // steps that the second run has taken after the first ended
 
-	Asks            narrate.Comparison
+	Contrast        narrate.Comparison
 	Moment, Moments int       // the current moment and their number; 0: aligned step by step
-	Ready           [2]string // the choice that each side waits to take at the end of its moment, if any
+	WaitingChoices  [2]string // the choice that each side waits to take at the end of its moment, if any
 
-	Question *script.Entry // a question of either script, shown instead of Asks; may be nil
-	Asking   int           // the side whose script has that question
+	Question     *script.Entry // a question of either script, shown instead of Contrast; may be nil
+	QuestionSide int           // the side whose script has that question
 
 	Mirrored    bool // side by side, the second run is on the left
 	PictureRows int  // if positive, the pictures tell the outcomes, and text leaves them this height
@@ -49,7 +49,7 @@ var (
 )
 
 // SideTitle returns the title above picture i.
-func (b *Beside) SideTitle(i int) string {
+func (b *Comparison) SideTitle(i int) string {
 	if b.Node != "" {
 		return b.Title[i]
 	}
@@ -59,9 +59,9 @@ func (b *Beside) SideTitle(i int) string {
 	title := sides[i] + " · " + b.Title[i]
 	switch {
 	case b.Question != nil: // the next choice might answer it
-	case i == 0 && b.Ready[i] == "":
-	case b.Moments > 0 && b.Ready[i] != "":
-		title += " · ready for: " + b.Ready[i]
+	case i == 0 && b.WaitingChoices[i] == "":
+	case b.Moments > 0 && b.WaitingChoices[i] != "":
+		title += " · ready for: " + b.WaitingChoices[i]
 	case b.Moments > 0:
 	case b.Beat.Missed != nil:
 		title += " · waiting"
@@ -69,9 +69,9 @@ func (b *Beside) SideTitle(i int) string {
 	return title
 }
 
-// Differences draws where two runs first differ, what the last step did in each, and how their
+// DrawDifferences draws where two runs first differ, what the last step did in each, and how their
 // states differ now.
-func Differences(c *canvas.Canvas, b *Beside) {
+func DrawDifferences(c *canvas.Canvas, b *Comparison) {
 	w, h := c.Size()
 	p := newPalette(b.View[0].World.System())
 	first, did, now := b.firstDifferenceLines(w), b.stepLines(w), b.stateDifferenceLines(w)
@@ -88,8 +88,8 @@ func Differences(c *canvas.Canvas, b *Beside) {
 	}
 }
 
-// StageDifferences is Differences for a projector: in bold, and with the first difference last.
-func StageDifferences(c *canvas.Canvas, b *Beside) {
+// DrawProjectorDifferences is DrawDifferences for a projector: in bold, and with the first difference last.
+func DrawProjectorDifferences(c *canvas.Canvas, b *Comparison) {
 	w, h := c.Size()
 	p := newPalette(b.View[0].World.System())
 	lines := b.View[0].truncateLines(slices.Concat(b.stepLines(w), b.stateDifferenceLines(w), b.firstDifferenceLines(w)), max(0, h), w)
@@ -99,8 +99,8 @@ func StageDifferences(c *canvas.Canvas, b *Beside) {
 	}
 }
 
-// DifferencesHeight returns the number of lines that Differences needs at width w.
-func DifferencesHeight(b *Beside, w int) int {
+// DifferencesHeight returns the number of lines that DrawDifferences needs at width w.
+func DifferencesHeight(b *Comparison, w int) int {
 	return len(b.firstDifferenceLines(w)) + len(b.stepLines(w)) + len(b.stateDifferenceLines(w))
 }
 
@@ -123,22 +123,24 @@ func labelledLines(label string, st canvas.Style, text string, ink canvas.Style,
 	return wrapLine(line{mark: label, style: st, x: labelWidth, text: text, ink: ink}, w, false)
 }
 
-// firstDifferenceLines returns First as labelled lines.
-func (b *Beside) firstDifferenceLines(w int) []line {
+// firstDifferenceLines returns DescribeFirstDifference as labelled lines.
+func (b *Comparison) firstDifferenceLines(w int) []line {
 	if b.Node != "" {
 		return labelledLines("to "+b.View[0].World.System().Protocol().NodeName(b.Node), canvas.Select.Bold(),
 			"the two are indistinguishable: its local state is the same in both.", canvas.Plain.Bold(), w)
 	}
-	return labelledLines("first", canvas.Select.Bold(), b.First(), canvas.Plain.Bold(), w)
+	return labelledLines("first", canvas.Select.Bold(), b.DescribeFirstDifference(), canvas.Plain.Bold(), w)
 }
 
-// First describes in one sentence where the two runs first differ.
-func (b *Beside) First() string { return narrate.OnScreenIn(b.View[0].World, b.describeFirst()) }
+// DescribeFirstDifference describes in one sentence where the two runs first differ.
+func (b *Comparison) DescribeFirstDifference() string {
+	return narrate.WithDisplayNamesIn(b.View[0].World, b.describeFirst())
+}
 
-func (b *Beside) describeFirst() string {
+func (b *Comparison) describeFirst() string {
 	f := b.Beat.First
 	if f == nil {
-		if b.Over > 0 {
+		if b.ExtraSteps > 0 {
 			return "This run has ended; the other one continues."
 		}
 		return "No difference so far."
@@ -151,7 +153,7 @@ func (b *Beside) describeFirst() string {
 			return "The protocols differ: " + p.Title + " and " + q.Title + "."
 		}
 		d := f.Differ()
-		return "They differ from the start: " + strings.Join(Differing(&d, f.Left.State(), f.Right.State(), sideNames), " · ")
+		return "They differ from the start: " + strings.Join(DescribeDifferences(&d, f.Left.State(), f.Right.State(), sideNames), " · ")
 	case f.Missed != nil:
 		return step + ": " + narrate.Choice(p, f.Left.Choice) + " is not possible in the other run: " + refusalReason(f.Missed)
 	case f.Ended:
@@ -165,7 +167,7 @@ func (b *Beside) describeFirst() string {
 	here, there := b.View[0].visibleStepText(f.Left).Did, b.View[1].visibleStepText(f.Right).Did
 	if here == there {
 		d := f.Differ()
-		return step + ": " + strings.Join(Differing(&d, f.Left.State(), f.Right.State(), sideNames), " · ")
+		return step + ": " + strings.Join(DescribeDifferences(&d, f.Left.State(), f.Right.State(), sideNames), " · ")
 	}
 	return step + ", " + narrate.Choice(p, f.Left.Choice) + ". This run: " + here + " The other run: " + there
 }
@@ -178,13 +180,13 @@ func refusalReason(err error) string {
 }
 
 // stepLines describes the last step of each run, or once if they are the same, and adds the narration.
-func (b *Beside) stepLines(w int) (out []line) {
+func (b *Comparison) stepLines(w int) (out []line) {
 	if b.Node != "" {
-		return labelledLines("answer", canvas.Frame, b.Says, canvas.Plain, w)
+		return labelledLines("answer", canvas.Frame, b.TwinResult, canvas.Plain, w)
 	}
 	left, right := &b.View[0], &b.View[1]
 	did := [2]string{left.visibleStepText(left.Point).Did, cmp.Or(b.describeIdleSecond(), right.visibleStepText(right.Point).Did)}
-	if b.Over > 0 {
+	if b.ExtraSteps > 0 {
 		did[0] = "The run has ended."
 	}
 	labels := sides
@@ -200,16 +202,16 @@ func (b *Beside) stepLines(w int) (out []line) {
 
 // describeIdleSecond returns why the second run did not follow the first run's last step, or "" if
 // it did.
-func (b *Beside) describeIdleSecond() string {
+func (b *Comparison) describeIdleSecond() string {
 	second, receiver := b.View[1].World, b.View[0].Point.Choice.To
 	switch waiting := second.History().Pending(receiver); {
 	case b.Beat.Missed != nil && waiting != nil && second.System().Role(receiver).Client: // its answer has not been sent
-		return "Nothing yet: " + strings.TrimSuffix(narrate.Outcome(second.Protocol(), outlook.AsOnCard(second, waiting)), ".") + "."
+		return "Nothing yet: " + strings.TrimSuffix(narrate.Outcome(second.Protocol(), outlook.WithCardResponse(second, waiting)), ".") + "."
 	case b.Beat.Missed != nil && !b.View[0].Point.Choice.Verb.OfMessage(): // a message's refusal has its internal name
-		return "Nothing: " + narrate.OnScreenIn(second, refusalReason(b.Beat.Missed)) + "."
+		return "Nothing: " + narrate.WithDisplayNamesIn(second, refusalReason(b.Beat.Missed)) + "."
 	case b.Beat.Missed != nil:
 		return "This step does not happen here."
-	case b.Over > 0 || !b.Beat.Still:
+	case b.ExtraSteps > 0 || !b.Beat.Still:
 		return ""
 	case b.Beat.Ended:
 		return "The run has ended."
@@ -218,24 +220,24 @@ func (b *Beside) describeIdleSecond() string {
 }
 
 // stateDifferenceLines lists the differences between the two current states.
-func (b *Beside) stateDifferenceLines(w int) []line {
-	if b.Fog {
+func (b *Comparison) stateDifferenceLines(w int) []line {
+	if b.IsLocalView {
 		return labelledLines("globally", canvas.Frame, "they differ: "+b.View[0].keyOf("fog")+" leaves the local view", canvas.Plain, w)
 	}
-	all := Differing(&b.View[0].Apart.Difference, b.View[0].World, b.View[1].World, sideNames)
+	all := DescribeDifferences(&b.View[0].Diff.Difference, b.View[0].World, b.View[1].World, sideNames)
 	if len(all) == 0 {
 		return labelledLines("now", canvas.Frame, "the two states are the same", canvas.Good, w)
 	}
 	text := strings.Join(all, " · ")
 	if len(b.View[0].World.System().Nodes()) == len(b.View[1].World.System().Nodes()) { // else it may list the nodes of one side
-		text = narrate.OnScreenIn(b.View[0].World, text)
+		text = narrate.WithDisplayNamesIn(b.View[0].World, text)
 	}
 	return labelledLines("now "+apartMark, canvas.Fresh.Bold(), text, canvas.Plain, w)
 }
 
-// Differing describes the differences d between two states, whose runs are called names. The most
+// DescribeDifferences describes the differences d between two states, whose runs are called names. The most
 // important come first: violations, global facts and responses, then nodes and the network.
-func Differing(d *timeline.Difference, left, right *engine.World, names [2]string) []string {
+func DescribeDifferences(d *timeline.Difference, left, right *engine.World, names [2]string) []string {
 	var out []string
 	worlds := [2]*engine.World{left, right}
 	for i, w := range worlds {
@@ -259,7 +261,7 @@ func Differing(d *timeline.Difference, left, right *engine.World, names [2]strin
 		}
 		for _, op := range d.Ops[i] {
 			if op.Outcome != engine.Pending {
-				out = append(out, names[i]+": "+narrate.Outcome(w.Protocol(), outlook.AsOnCard(w, op)))
+				out = append(out, names[i]+": "+narrate.Outcome(w.Protocol(), outlook.WithCardResponse(w, op)))
 			}
 		}
 	}
@@ -321,7 +323,7 @@ func nodeDifferences(n *timeline.NodeDifference, worlds [2]*engine.World) (out [
 	for _, f := range n.Fields {
 		var texts [2]string
 		for i, w := range worlds { // a vector has as many counters as its own cluster has nodes
-			texts[i] = narrate.Empty(w.System().Protocol().Format("field", f.ID, f.Text[i]))
+			texts[i] = narrate.DashIfEmpty(w.System().Protocol().Format("field", f.ID, f.Text[i]))
 		}
 		out = append(out, p.NodeName(n.ID)+" "+p.FieldName(f.ID)+": "+p.Named(texts[0]+" "+apartMark+" "+texts[1]))
 	}
@@ -343,9 +345,9 @@ func propertyName(w *engine.World, id string) string {
 // apartMark flags whatever differs in the compared picture.
 const apartMark = "≠"
 
-// Apart is the difference between a view and the one it is compared with.
-type Apart struct {
+// Diff is the difference between a view and the one it is compared with.
+type Diff struct {
 	timeline.Difference
-	Side   int           // the side of this view: 0 or 1
-	Beside *engine.World // the other state, if differences are to be marked in the picture
+	Side  int           // the side of this view: 0 or 1
+	Other *engine.World // the other state, if differences are to be marked in the picture
 }

@@ -66,7 +66,7 @@ const minComparedPicture = 6
 // DrawText draws the text of the comparison, and returns the row for each run's title and the area
 // for its picture. The runs are side by side, or else stacked. Until they differ, the first has the whole
 // width, and the second's rectangles are empty.
-func (b *Beside) DrawText(c *canvas.Canvas, sideBySide bool) (titles, pictures [2]canvas.Rect) {
+func (b *Comparison) DrawText(c *canvas.Canvas, sideBySide bool) (titles, pictures [2]canvas.Rect) {
 	w, h := c.Size()
 	levels, runW := 2, w
 	switch {
@@ -78,7 +78,7 @@ func (b *Beside) DrawText(c *canvas.Canvas, sideBySide bool) (titles, pictures [
 	}
 	h -= levels // the titles
 	pictureH := max(0, h-max(4, h/3-3)) / levels
-	text := b.composeText(w-2, runW-2, sideBySide, b.View[0].Big)
+	text := b.composeText(w-2, runW-2, sideBySide, b.View[0].FitsLargeText)
 	text.allocate(questionRank, asideRank, h)
 	if text.height() > h-levels*pictureH {
 		text = b.composeText(w-2, runW-2, sideBySide, false)
@@ -179,7 +179,7 @@ func (a textArea) draw(c *canvas.Canvas, v *View) {
 				drawRightAligned(c, y, hint, canvas.Select)
 			}
 			if l.word != nil {
-				c.Letters(0, y, l.word.text, l.word.ink, false)
+				c.LargeText(0, y, l.word.text, l.word.ink, false)
 			}
 			l.draw(c, &p, y)
 			y++
@@ -189,24 +189,24 @@ func (a textArea) draw(c *canvas.Canvas, v *View) {
 
 // sharesText reports whether both runs have taken the same step to the same state, so that one
 // description serves both.
-func (b *Beside) sharesText() bool {
+func (b *Comparison) sharesText() bool {
 	left, right := &b.View[0], &b.View[1]
-	return b.Node != "" || (left.Apart.None() && left.Point.Step == right.Point.Step && left.Point.Choice == right.Point.Choice)
+	return b.Node != "" || (left.Diff.None() && left.Point.Step == right.Point.Step && left.Point.Choice == right.Point.Choice)
 }
 
 // isOnePicture reports whether the two runs have been the same so far.
-func (b *Beside) isOnePicture() bool {
+func (b *Comparison) isOnePicture() bool {
 	return b.Node == "" && b.Beat.First == nil && b.Moments == 0 && b.sharesText()
 }
 
 // composeText returns the text, wrapped to width w above both runs and to runW above one. With
 // large, the answers are in large letters.
-func (b *Beside) composeText(w, runW int, sideBySide, large bool) *comparedText {
+func (b *Comparison) composeText(w, runW int, sideBySide, large bool) *comparedText {
 	t := &comparedText{sideBySide: sideBySide}
 	switch {
 	case b.Node != "":
 		lines := append(b.firstDifferenceLines(w), b.stepLines(w)...)
-		if b.Fog {
+		if b.IsLocalView {
 			lines = append(lines, b.stateDifferenceLines(w)...)
 		}
 		t.both.add(questionRank, lines)
@@ -230,7 +230,7 @@ func (b *Beside) composeText(w, runW int, sideBySide, large bool) *comparedText 
 		if i == 0 || !b.sharesText() {
 			b.addRun(area, i, areaW)
 		}
-		if b.Question != nil && b.Asking == i {
+		if b.Question != nil && b.QuestionSide == i {
 			area.add(questionRank, questionLines(&b.View[0], b.Question, areaW))
 		}
 	}
@@ -239,7 +239,7 @@ func (b *Beside) composeText(w, runW int, sideBySide, large bool) *comparedText 
 
 // addBriefly adds the text of two runs whose pictures tell the outcomes: the step, once if it is the same in
 // both, the narration across the whole width, and any answers.
-func (b *Beside) addBriefly(t *comparedText, w, runW int) {
+func (b *Comparison) addBriefly(t *comparedText, w, runW int) {
 	left, right := &b.View[0], &b.View[1]
 	switch idle := b.describeIdleSecond(); {
 	case left.Point.Parent == nil:
@@ -260,13 +260,13 @@ func (b *Beside) addBriefly(t *comparedText, w, runW int) {
 }
 
 // showsAnswers reports whether the screen shows a question that the runs answer differently.
-func (b *Beside) showsAnswers() bool {
-	return b.Asks.Question != "" && b.Question == nil && b.View[0].Covered&(CoverSentence|CoverObserver) == 0
+func (b *Comparison) showsAnswers() bool {
+	return b.Contrast.Question != "" && b.Question == nil && b.View[0].Covered&(CoverSentence|CoverObserver) == 0
 }
 
 // headingLines returns the question that the runs answer differently, with the number of the moment.
-func (b *Beside) headingLines(w int) []line {
-	heading := line{text: b.Asks.Question, ink: canvas.Select.Bold()}
+func (b *Comparison) headingLines(w int) []line {
+	heading := line{text: b.Contrast.Question, ink: canvas.Select.Bold()}
 	if b.Moments == 0 {
 		return wrapLine(heading, w, false)
 	}
@@ -276,8 +276,8 @@ func (b *Beside) headingLines(w int) []line {
 	return lines
 }
 
-// describeDivergence is First in one line. A difference from the start is mentioned only there.
-func (b *Beside) describeDivergence() string {
+// describeDivergence is DescribeFirstDifference in one line. A difference from the start is mentioned only there.
+func (b *Comparison) describeDivergence() string {
 	switch f := b.Beat.First; {
 	case f == nil:
 	case f.Left.Parent != nil:
@@ -285,7 +285,7 @@ func (b *Beside) describeDivergence() string {
 	case b.View[0].Point.Parent != nil:
 		return ""
 	}
-	return b.First()
+	return b.DescribeFirstDifference()
 }
 
 // minReasonWidth is the space that a reason needs beside an answer in large letters.
@@ -293,21 +293,21 @@ const minReasonWidth = 16
 
 // answerLines returns the answer of run i and its reason. An answer keeps its colour if the runs are
 // swapped.
-func (b *Beside) answerLines(i, w int, large bool) (out []line) {
-	a, v := &b.Asks.Answers[i], &b.View[i]
+func (b *Comparison) answerLines(i, w int, large bool) (out []line) {
+	a, v := &b.Contrast.Answers[i], &b.View[i]
 	ink := canvas.Hue(0)
 	switch {
-	case strings.HasPrefix(a.Word, narrate.Breach.Mark()):
+	case strings.HasPrefix(a.Word, narrate.GistViolation.Mark()):
 		ink = canvas.Danger
-	case a.Word > b.Asks.Answers[1-i].Word:
+	case a.Word > b.Contrast.Answers[1-i].Word:
 		ink = canvas.Hue(1)
 	}
 	label := " answer: " + a.Word + " "
-	if a.Kind == narrate.Breach || b.Asks.Answers[1-i].Kind == narrate.Breach { // ✗ and ✓ are label enough
+	if a.Kind == narrate.GistViolation || b.Contrast.Answers[1-i].Kind == narrate.GistViolation { // ✗ and ✓ are label enough
 		label = " " + a.Word + " "
 	}
-	first := line{mark: label, style: emphasis.Subject(ink), x: textwidth.Cells(label) + 1, text: a.Why}
-	wide := canvas.LettersWide(a.Word)
+	first := line{mark: label, style: emphasis.Fill(ink), x: textwidth.Cells(label) + 1, text: a.Why}
+	wide := canvas.LargeTextWidth(a.Word)
 	large = large && wide > 0 && wide+2+minReasonWidth <= w
 	if large {
 		first.mark, first.x = "", wide+2
@@ -319,7 +319,7 @@ func (b *Beside) answerLines(i, w int, large bool) (out []line) {
 	}
 	out = append(out, lines...)
 	if large {
-		out = append(out, make([]line, max(0, canvas.LettersHigh-len(out)))...)
+		out = append(out, make([]line, max(0, canvas.LargeTextHeight-len(out)))...)
 		out[0].word = &bigWord{text: a.Word, ink: ink.Bold()}
 	}
 	return out
@@ -328,7 +328,7 @@ func (b *Beside) answerLines(i, w int, large bool) (out []line) {
 // addStep adds the last step of run i (0 or 1) of a comparison to area, at width w: the headline, the outcomes and
 // the reason. Without allActions, the headline has only the step's main action. If the second run did not follow the
 // first run's step, it gets a sentence on why instead. Parts that the presenter covers are left out.
-func (b *Beside) addStep(area *textArea, i, w int, allActions bool) {
+func (b *Comparison) addStep(area *textArea, i, w int, allActions bool) {
 	v := &b.View[i]
 	if text := b.describeIdleSecond(); i == 1 && text != "" && v.Covered == 0 {
 		area.add(stepRank, line{x: v.captionIndent(), text: text, ink: canvas.Plain.Bold()}.wrap(w))
@@ -348,7 +348,7 @@ func (b *Beside) addStep(area *textArea, i, w int, allActions bool) {
 	// Leave out the outcomes that are on the screen already: a violation that answers the comparison's question, and
 	// the node's own milestones, which the headline states.
 	isAnswer := func(e event) bool {
-		return e.kind == narrate.Violated && b.showsAnswers() && b.Asks.Answers[i].Kind == narrate.Breach
+		return e.kind == narrate.Violated && b.showsAnswers() && b.Contrast.Answers[i].Kind == narrate.GistViolation
 	}
 	answerIndex := slices.IndexFunc(t.events, isAnswer)
 	var outcomes []line
@@ -372,9 +372,9 @@ func (b *Beside) addStep(area *textArea, i, w int, allActions bool) {
 // addRun adds the chapter, the last step and the narration of run i. A script that starts without
 // narration is introduced by its summary. The narration yields to a question, and to the answers at a
 // shared moment, which follow it.
-func (b *Beside) addRun(area *textArea, i, w int) {
+func (b *Comparison) addRun(area *textArea, i, w int) {
 	v, rank := &b.View[i], narrationRank
-	for _, e := range v.Heard() {
+	for _, e := range v.VisibleEntries() {
 		if e.Kind == script.Chapter && v.Covered == 0 {
 			area.add(chapterRank, entryLines(v, e, w))
 		}

@@ -45,7 +45,7 @@ func drawCovered(c *canvas.Canvas, text string) { c.Text(0, 0, text, canvas.Sele
 // observedWorld returns the state whose global facts are shown: the previous one while the step's
 // outcome is withheld.
 func (v *View) observedWorld() *engine.World {
-	if v.Held && v.Before != nil {
+	if v.HidesOutcome && v.Before != nil {
 		return v.Before
 	}
 	return v.World
@@ -53,7 +53,7 @@ func (v *View) observedWorld() *engine.World {
 
 // hidesStep reports whether the step that led to p is covered or withheld.
 func (v *View) hidesStep(p *timeline.Point) bool {
-	return p == v.Point && (v.Held || v.isCovered(CoverSentence))
+	return p == v.Point && (v.HidesOutcome || v.isCovered(CoverSentence))
 }
 
 // visibleName returns the name of a point, or "" if it could give a hidden step away.

@@ -13,8 +13,8 @@ import (
 	"synod/ui/internal/text/textwidth"
 )
 
-// Document draws a protocol's custom panel, one block below the other.
-func Document(c *canvas.Canvas, doc panel.Doc, v *View) {
+// DrawDocument draws a protocol's custom panel, one block below the other.
+func DrawDocument(c *canvas.Canvas, doc panel.Doc, v *View) {
 	p := docWriter{sheet{c: c, y: -max(0, v.Scroll)}}
 	if v.World != nil {
 		p.palette = newPalette(v.World.System())
@@ -53,7 +53,7 @@ func (d *docWriter) drawBlock(b panel.Block) {
 func (d *docWriter) drawSpan(x, maxWidth int, sp panel.Span) int {
 	c, st := d.c, canvas.Plain
 	if sp.Node != "" {
-		c, st = c.Aim(NodeTarget(sp.Node)), d.palette.styleOf(engine.NodeID(sp.Node))
+		c, st = c.WithTarget(NodeTarget(sp.Node)), d.palette.styleOf(engine.NodeID(sp.Node))
 	}
 	if sp.Bold {
 		st = st.Bold()
@@ -288,7 +288,7 @@ func Print(doc panel.Doc, width int, ascii bool) string {
 			text.WriteString(printTable(b.Head, b.Rows, width, ascii))
 		default:
 			c := canvas.New(width, blockHeight(b, width, ascii), canvas.Mono(), ascii)
-			Document(c, panel.Doc{b}, &View{})
+			DrawDocument(c, panel.Doc{b}, &View{})
 			text.WriteString(c.String())
 		}
 	}

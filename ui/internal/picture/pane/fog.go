@@ -11,21 +11,21 @@ import (
 	"synod/ui/internal/text/textwidth"
 )
 
-// Fog selects one node's local view. It hides the other nodes' state, the messages in flight, the
+// LocalView selects one node's local view. It hides the other nodes' state, the messages in flight, the
 // cut links and all global facts.
-type Fog struct {
+type LocalView struct {
 	Node  engine.NodeID
 	Sight *timeline.Sight // nil: show nothing about the other nodes
 }
 
 const fogObserver = "hidden: what only the observer knows"
 
-// Seen draws the steps in which the fog's node took part, the latest last.
-func Seen(c *canvas.Canvas, v *View) {
+// DrawLocalSteps draws the steps in which the fog's node took part, the latest last.
+func DrawLocalSteps(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
 	p := newPalette(v.World.System())
 	var lines []line
-	for s := v.Fog.Sight; s != nil && s.At != nil && len(lines) <= h; s = s.Before {
+	for s := v.LocalView.Sight; s != nil && s.At != nil && len(lines) <= h; s = s.Before {
 		lines = append(v.seenStepLines(s, w), lines...)
 	}
 	if len(lines) == 0 {
@@ -41,7 +41,7 @@ func Seen(c *canvas.Canvas, v *View) {
 	}
 }
 
-// seenStepLines returns the entry of one step in Seen.
+// seenStepLines returns the entry of one step in DrawLocalSteps.
 func (v *View) seenStepLines(s *timeline.Sight, w int) []line {
 	st := canvas.Plain
 	if s.At == v.Point {
@@ -54,8 +54,8 @@ func (v *View) seenStepLines(s *timeline.Sight, w int) []line {
 	return wrapLine(line{mark: strconv.Itoa(s.At.Step), style: canvas.Select, x: 4, text: text, ink: st}, w, false)
 }
 
-// WhatSeen is What in a local view: it describes the last step as far as the node can know it.
-func WhatSeen(c *canvas.Canvas, v *View) {
+// DrawLocalCaption is DrawCaption in a local view: it describes the last step as far as the node can know it.
+func DrawLocalCaption(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
 	p := newPalette(v.World.System())
 	lines := textwidth.Wrap(v.describeLocalStep(), w)
@@ -67,8 +67,8 @@ func WhatSeen(c *canvas.Canvas, v *View) {
 	}
 }
 
-// SeenHeight returns the number of lines that WhatSeen needs at width w.
-func SeenHeight(v *View, w int) int { return len(textwidth.Wrap(v.describeLocalStep(), w)) }
+// LocalCaptionHeight returns the number of lines that DrawLocalCaption needs at width w.
+func LocalCaptionHeight(v *View, w int) int { return len(textwidth.Wrap(v.describeLocalStep(), w)) }
 
 // describeLocalStep describes the last step if the fog's node took part in it, and otherwise says
 // that it did not.
@@ -76,14 +76,14 @@ func (v *View) describeLocalStep() string {
 	switch {
 	case v.Point.Parent == nil:
 		return "Nothing has happened yet."
-	case v.Fog.Sight.At == v.Point:
+	case v.LocalView.Sight.At == v.Point:
 		return v.visibleStepText(v.Point).Did + " " + v.visibleStepText(v.Point).Why
 	}
-	return outlook.Name(v.World.System(), v.Fog.Node) + " is not involved in this step and cannot know about it."
+	return outlook.Name(v.World.System(), v.LocalView.Node) + " is not involved in this step and cannot know about it."
 }
 
-// SeenStage is WhatSeen for a projector, below a band that names the node.
-func SeenStage(c *canvas.Canvas, v *View) {
+// DrawLocalProjectorCaption is DrawLocalCaption for a projector, below a band that names the node.
+func DrawLocalProjectorCaption(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
 	p := newPalette(v.World.System())
 	c.HLine(0, 0, w, "━", canvas.Plain)
@@ -98,8 +98,10 @@ func SeenStage(c *canvas.Canvas, v *View) {
 }
 
 func (v *View) localViewBanner() string {
-	return "what " + outlook.Name(v.World.System(), v.Fog.Node) + " can know · ? marks what it last heard"
+	return "what " + outlook.Name(v.World.System(), v.LocalView.Node) + " can know · ? marks what it last heard"
 }
 
-// SeenStageHeight returns the number of lines that SeenStage needs at width w.
-func SeenStageHeight(v *View, w int) int { return 2 + len(textwidth.Wrap(v.describeLocalStep(), w-2)) }
+// LocalProjectorCaptionHeight returns the number of lines that DrawLocalProjectorCaption needs at width w.
+func LocalProjectorCaptionHeight(v *View, w int) int {
+	return 2 + len(textwidth.Wrap(v.describeLocalStep(), w-2))
+}

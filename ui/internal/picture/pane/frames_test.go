@@ -24,10 +24,10 @@ type fixture struct {
 	answers map[*script.Entry]int
 	word    string
 	scroll  int
-	space   pane.Space
+	space   pane.SequenceOptions
 	chosen  string // a prefix of the selected choice
 	cache   pane.Cache
-	still   pane.Still
+	still   pane.ScrollState
 }
 
 func newFixture(t testing.TB, p *engine.Protocol, cfg engine.Config) *fixture {
@@ -51,12 +51,12 @@ func (f *fixture) takeChoices(t testing.TB, lines string) {
 }
 
 func (f *fixture) view() *pane.View {
-	f.cache.Changed()
+	f.cache.Invalidate()
 	p := f.run.Cursor()
 	v := &pane.View{
 		Title: "a title", World: p.World, Point: p, Timeline: f.run, Step: p.Explain(),
-		Script: f.entries, Answers: f.answers, Found: f.word, Scroll: f.scroll, Space: f.space,
-		Focus: pane.OnLog, Cache: &f.cache, Still: &f.still,
+		Script: f.entries, Answers: f.answers, SearchText: f.word, Scroll: f.scroll, SequenceOptions: f.space,
+		Focus: pane.OnLog, Cache: &f.cache, ScrollState: &f.still,
 	}
 	if f.player != nil {
 		v.Source = f.player.Script()
@@ -68,31 +68,31 @@ func (f *fixture) view() *pane.View {
 		v.Before = p.Parent.World
 	}
 	for _, c := range p.World.Enabled(&engine.Menu{}, nil) {
-		v.Rows = append(v.Rows, session.Row{Choice: c})
+		v.Rows = append(v.Rows, session.NextStep{Choice: c})
 	}
 	if specs := p.World.System().CallSpecs("P2"); len(specs) > 0 {
-		v.Rows = append(v.Rows, session.Row{Choice: engine.Choice{Verb: engine.CallOp, From: "P2", Kind: specs[0].Name},
-			Prompt: true, Spec: &specs[0]})
+		v.Rows = append(v.Rows, session.NextStep{Choice: engine.Choice{Verb: engine.CallOp, From: "P2", Kind: specs[0].Name},
+			NeedsArguments: true, Spec: &specs[0]})
 	}
 	for _, m := range p.World.Waiting() {
-		v.Rows = append(v.Rows, session.Row{Choice: m.Choice(engine.DeliverMsg), Blocked: p.World.Blocked(m.Message)})
+		v.Rows = append(v.Rows, session.NextStep{Choice: m.Choice(engine.DeliverMsg), Blocked: p.World.Blocked(m.Message)})
 	}
 	for i, r := range v.Rows {
 		if f.chosen != "" && strings.HasPrefix(r.Choice.Line(), f.chosen) {
 			v.Selected = i
-			v.Rows[i].Scripted = r.Blocked == "" && !r.Prompt
+			v.Rows[i].Scripted = r.Blocked == "" && !r.NeedsArguments
 			break
 		}
 	}
-	if len(v.Rows) > 0 && v.Rows[v.Selected].Blocked == "" && !v.Rows[v.Selected].Prompt {
+	if len(v.Rows) > 0 && v.Rows[v.Selected].Blocked == "" && !v.Rows[v.Selected].NeedsArguments {
 		v.Preview, _ = p.World.Explain(v.Rows[v.Selected].Choice)
 	}
 	return v
 }
 
 var panes = map[string]func(*canvas.Canvas, *pane.View){
-	"what": pane.What, "next": pane.Next, "properties": pane.Properties,
-	"timeline": pane.Timeline, "space-time": pane.SpaceTime, "log": pane.Log,
+	"what": pane.DrawCaption, "next": pane.DrawNextSteps, "properties": pane.DrawProperties,
+	"timeline": pane.DrawTimeline, "space-time": pane.DrawSequence, "log": pane.DrawLog,
 }
 
 // drawPane returns a pane as text, between two lines that show its edges.
@@ -158,7 +158,7 @@ func (f *fixture) runCommand(t *testing.T, d *datadriven.TestData) string {
 	case "scroll":
 		f.scroll, _ = strconv.Atoi(arg(0))
 	case "space":
-		f.space = pane.Space{Causes: d.HasArg("causes"), Clocks: d.HasArg("clocks"), Right: d.HasArg("right")}
+		f.space = pane.SequenceOptions{Causes: d.HasArg("causes"), Clocks: d.HasArg("clocks"), IsHorizontal: d.HasArg("right")}
 		if d.HasArg("far") {
 			d.ScanArgs(t, "far", &f.space.Zoom)
 		}
@@ -223,30 +223,30 @@ func TestClicks(t *testing.T) {
 	s.takeChoices(t, "call P1 ask pear\ndeliver P1>A1\ndeliver P1>A2")
 	v := s.view()
 	c := canvas.New(80, 10, canvas.Mono(), false)
-	pane.Next(c, v)
-	if got := c.At(4, 1); got != pane.RowTarget(1) {
+	pane.DrawNextSteps(c, v)
+	if got := c.TargetAt(4, 1); got != pane.RowTarget(1) {
 		t.Errorf("a click on the second row hits %v, want row 1", got)
 	}
 	c.Clear()
-	pane.Timeline(c, v)
+	pane.DrawTimeline(c, v)
 	line := s.run.Line()
-	if got := c.At(60, 0); got != (pane.PointTarget{Point: line[2]}) {
+	if got := c.TargetAt(60, 0); got != (pane.PointTarget{Point: line[2]}) {
 		t.Errorf("a click on the second step hits %v, want step 2", got)
 	}
 	c.Clear()
-	pane.SpaceTime(c, v)
-	if got := c.At(1, 3); got != (pane.PointTarget{Point: line[2]}) {
+	pane.DrawSequence(c, v)
+	if got := c.TargetAt(1, 3); got != (pane.PointTarget{Point: line[2]}) {
 		t.Errorf("a click on the number of the second step hits %v, want step 2", got)
 	}
-	for _, as := range []pane.Space{{Right: true}, {Zoom: 1}, {Right: true, Zoom: 1}} { // the step's dot is clickable in every mode
+	for _, as := range []pane.SequenceOptions{{IsHorizontal: true}, {Zoom: 1}, {IsHorizontal: true, Zoom: 1}} { // the step's dot is clickable in every mode
 		s.space = as
 		c.Clear()
-		pane.SpaceTime(c, s.view())
+		pane.DrawSequence(c, s.view())
 		hit := false
 		for x := range 80 {
 			for y := range 10 {
 				sign, _ := c.Cell(x, y)
-				hit = hit || (sign == "●" && c.At(x, y) == pane.PointTarget{Point: line[2]})
+				hit = hit || (sign == "●" && c.TargetAt(x, y) == pane.PointTarget{Point: line[2]})
 			}
 		}
 		if !hit {

@@ -9,21 +9,21 @@ import (
 	"synod/ui/internal/picture/canvas"
 )
 
-// maxGuarantees is how many properties Guarantees lists.
+// maxGuarantees is how many properties DrawGuarantees lists.
 const maxGuarantees = 3
 
 // maxStatementLength is the length beyond which a property's name is plainer than its statement.
 const maxStatementLength = 72
 
-// Guarantees draws the few properties that the protocol is for, with their status. Properties draws all.
-func Guarantees(c *canvas.Canvas, v *View) {
+// DrawGuarantees draws the few properties that the protocol is for, with their status. DrawProperties draws all.
+func DrawGuarantees(c *canvas.Canvas, v *View) {
 	if v.isCovered(CoverProperties) {
 		drawCovered(c, v.coverText(coverProperties))
 		return
 	}
 	w, h := c.Size()
 	at, properties := v.Point, v.World.System().Properties()
-	if v.Held && at.Parent != nil {
+	if v.HidesOutcome && at.Parent != nil {
 		at = at.Parent // this step's effect on the properties might be the answer
 	}
 	var statements, names []line

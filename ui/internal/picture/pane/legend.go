@@ -19,7 +19,7 @@ func Legend(v *View, maxWidth int) string {
 			text = more
 		}
 	}
-	signs := v.currentScene().Signs()
+	signs := v.currentScene().Legend()
 	if len(signs) > 0 {
 		add(signs[0])
 		signs = signs[1:]

@@ -38,8 +38,8 @@ type line struct {
 
 	hasMarkOnce bool // no further line of the text repeats the mark, as it would a quote's bar
 
-	band bool     // Stage fills the whole row with its ink
-	word *bigWord // in Stage, it begins on this line and spans several
+	band bool     // DrawProjectorCaption fills the whole row with its ink
+	word *bigWord // in DrawProjectorCaption, it begins on this line and spans several
 }
 
 // draw draws the line at row y and returns the x after it.
@@ -47,7 +47,7 @@ func (l *line) draw(c *canvas.Canvas, p *palette, y int) int {
 	w, _ := c.Size()
 	on := c
 	if l.answer > 0 { // make the whole row clickable
-		on = c.Aim(AnswerTarget(l.answer))
+		on = c.WithTarget(AnswerTarget(l.answer))
 		on.HLine(l.at, y, w-l.at, " ", canvas.Plain)
 	}
 	on.Text(l.at, y, l.mark, l.style)
@@ -87,7 +87,7 @@ func wrapLine(first line, w int, every bool) []line {
 }
 
 // moreText returns the count of omitted items: "… 13 more".
-func moreText(n int) string { return "… " + narrate.Count(n) + " more" }
+func moreText(n int) string { return "… " + narrate.FormatCount(n) + " more" }
 
 // drawRightAligned draws s at the right edge and returns the x at which it begins.
 func drawRightAligned(c *canvas.Canvas, y int, s string, st canvas.Style) int {
@@ -97,9 +97,9 @@ func drawRightAligned(c *canvas.Canvas, y int, s string, st canvas.Style) int {
 	return x
 }
 
-// First returns the index of the first line to show, of n lines in a height of h, so that line at
+// FirstVisibleLine returns the index of the first line to show, of n lines in a height of h, so that line at
 // is centred if possible.
-func First(at, h, n int) int { return max(0, min(at-h/2, n-h)) }
+func FirstVisibleLine(at, h, n int) int { return max(0, min(at-h/2, n-h)) }
 
 // scrollWindow scrolls n blocks of different heights so that block at is visible, with up to a
 // quarter of the height left for those after it. It returns the first visible block and how many of

@@ -10,9 +10,9 @@ import (
 	"synod/ui/internal/text/textwidth"
 )
 
-// Log draws the current line of the run, with the description and reason of each step, scrolled to
+// DrawLog draws the current line of the run, with the description and reason of each step, scrolled to
 // the cursor. Steps after the cursor are dimmed. View.Scroll moves it by steps.
-func Log(c *canvas.Canvas, v *View) {
+func DrawLog(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
 	line := v.Timeline.Line()
 	p := newPalette(v.World.System())
@@ -28,8 +28,8 @@ func Log(c *canvas.Canvas, v *View) {
 	y := -above
 	for i := first; i < len(line) && y < h; i++ {
 		for _, l := range logEntry(v, line[i], w) {
-			l.draw(c.Aim(PointTarget{line[i]}), &p, y)
-			highlightMatches(c, l, y, v.Found)
+			l.draw(c.WithTarget(PointTarget{line[i]}), &p, y)
+			highlightMatches(c, l, y, v.SearchText)
 			y++
 		}
 	}
@@ -84,7 +84,7 @@ func highlightMatches(c *canvas.Canvas, l line, y int, found string) {
 			return
 		}
 		i += from
-		c.Text(l.x+textwidth.Cells(l.text[:i]), y, l.text[i:i+len(word)], emphasis.Subject(canvas.Select))
+		c.Text(l.x+textwidth.Cells(l.text[:i]), y, l.text[i:i+len(word)], emphasis.Fill(canvas.Select))
 		from = i + len(word)
 	}
 }

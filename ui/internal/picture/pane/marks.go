@@ -37,7 +37,7 @@ func markOf(p *timeline.Point) mark {
 		return plainMark
 	case p.Choice.Verb == engine.Assume:
 		return assumedMark
-	case len(narrate.Breaks(p.State(), p.Score)) > 0:
+	case len(narrate.DescribeNewViolations(p.State(), p.Score)) > 0:
 		return violationMark
 	}
 	if k := newMilestone(p); k != nil {

@@ -20,19 +20,19 @@ func NextTitle(v *View) string {
 			n++
 		}
 	}
-	text := "next · " + narrate.Count(n) + " choices"
+	text := "next · " + narrate.FormatCount(n) + " choices"
 	if n == 1 {
 		text = "next · 1 choice"
 	}
 	if waits := len(v.Rows) - n; waits > 0 {
-		text += ", " + narrate.Count(waits) + " blocked"
+		text += ", " + narrate.FormatCount(waits) + " blocked"
 	}
 	return text
 }
 
-// Next draws the possible next steps, then the blocked ones with their reasons, and a preview of
+// DrawNextSteps draws the possible next steps, then the blocked ones with their reasons, and a preview of
 // the selected one.
-func Next(c *canvas.Canvas, v *View) {
+func DrawNextSteps(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
 	p := newPalette(v.World.System())
 	if len(v.Rows) == 0 {
@@ -64,7 +64,7 @@ func Next(c *canvas.Canvas, v *View) {
 // sideBySideWidth is the width from which the preview is drawn beside the list instead of below it.
 const sideBySideWidth = 106
 
-// drawNextSideBySide is Next for a wide pane.
+// drawNextSideBySide is DrawNextSteps for a wide pane.
 func drawNextSideBySide(c *canvas.Canvas, p *palette, v *View) {
 	w, h := c.Size()
 	at := w * 52 / 100
@@ -102,8 +102,8 @@ func newPreview(v *View, w int) []line {
 	case row == nil:
 		return nil
 	case row.Blocked != "":
-		return wrapLine(line{text: "blocked: " + narrate.OnScreen(v.World.System(), row.Blocked), ink: canvas.Muted}, w, false)
-	case row.Prompt && row.Spec != nil && (v.Preview == nil || v.Quiz || v.isCovered(CoverPreview) || v.awaitsAnswer()):
+		return wrapLine(line{text: "blocked: " + narrate.WithDisplayNames(v.World.System(), row.Blocked), ink: canvas.Muted}, w, false)
+	case row.NeedsArguments && row.Spec != nil && (v.Preview == nil || v.Quiz || v.isCovered(CoverPreview) || v.awaitsAnswer()):
 		return wrapLine(line{text: describePrompt(row), ink: canvas.Plain}, w, false)
 	case v.Preview == nil:
 		return nil
@@ -119,7 +119,7 @@ func newPreview(v *View, w int) []line {
 	return wrapLine(line{text: "if taken: " + v.selectedPreview().text}, w, false)
 }
 
-func describePrompt(row *session.Row) string {
+func describePrompt(row *session.NextStep) string {
 	var names []string
 	for _, a := range row.Spec.Args {
 		if a.Optional {
@@ -149,7 +149,7 @@ func drawPhase(c *canvas.Canvas, v *View, y int, preview []line, below int) {
 }
 
 // Row returns the selected row, or nil.
-func (v *View) Row() *session.Row {
+func (v *View) Row() *session.NextStep {
 	if v.Selected < 0 || v.Selected >= len(v.Rows) {
 		return nil
 	}
@@ -165,7 +165,7 @@ func drawChoices(c *canvas.Canvas, p *palette, v *View) {
 		room := w
 		hidden := ""
 		if y == 0 && first > 0 {
-			hidden = "… " + narrate.Count(first) + " above"
+			hidden = "… " + narrate.FormatCount(first) + " above"
 		}
 		if y == h-1 && first+h < n {
 			hidden = moreText(n - first - h)
@@ -176,19 +176,19 @@ func drawChoices(c *canvas.Canvas, p *palette, v *View) {
 		if hidden != "" {
 			room = drawRightAligned(c, y, hidden, canvas.Frame) - 1
 		}
-		drawChoice(c.Aim(RowTarget(first+y)), p, v, first+y, y, room)
+		drawChoice(c.WithTarget(RowTarget(first+y)), p, v, first+y, y, room)
 	}
 }
 
 // firstRow returns the first of n rows to show in a height of h. The list scrolls only when the
 // selection reaches its edge.
 func (v *View) firstRow(h, n int) int {
-	if v.Still == nil {
-		return First(v.Selected, h, n)
+	if v.ScrollState == nil {
+		return FirstVisibleLine(v.Selected, h, n)
 	}
-	first := &v.Still.row
+	first := &v.ScrollState.row
 	if (v.Selected < *first+1 && *first > 0) || v.Selected > *first+h-2 || *first > n-h {
-		*first = First(v.Selected, h, n)
+		*first = FirstVisibleLine(v.Selected, h, n)
 	}
 	return *first
 }
@@ -233,7 +233,7 @@ func drawNoChoices(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
 	lines := wrapLine(line{text: describeNoChoices(v), ink: canvas.Plain.Bold()}, w, false)
 	for _, s := range v.World.Stuck() {
-		lines = append(lines, wrapLine(line{mark: "·", x: 2, text: narrate.OnScreenIn(v.World, s)}, w, false)...)
+		lines = append(lines, wrapLine(line{mark: "·", x: 2, text: narrate.WithDisplayNamesIn(v.World, s)}, w, false)...)
 	}
 	p := newPalette(v.World.System())
 	for y, l := range lines[:min(h, len(lines))] {
@@ -254,5 +254,5 @@ func (v *View) GoesBack() bool { return v.NextMove != nil && v.NextMove.Kind == 
 // deliveryRow returns the index of the row that delivers m, or -1.
 func (v *View) deliveryRow(m *engine.Message) int {
 	c := m.Choice(engine.DeliverMsg)
-	return slices.IndexFunc(v.Rows, func(r session.Row) bool { return r.Choice == c })
+	return slices.IndexFunc(v.Rows, func(r session.NextStep) bool { return r.Choice == c })
 }

@@ -11,9 +11,9 @@ import (
 	"synod/ui/internal/text/textwidth"
 )
 
-// Node draws the details of the selected node: its fields, timers and pending operation, what a
+// DrawNode draws the details of the selected node: its fields, timers and pending operation, what a
 // crash would lose, and the facts that it recorded.
-func Node(c *canvas.Canvas, v *View) {
+func DrawNode(c *canvas.Canvas, v *View) {
 	if v.World == nil || v.World.Node(v.Node) == nil {
 		c.Text(0, 0, "No node is selected.", canvas.Muted)
 		return
@@ -82,7 +82,7 @@ func (v *View) describeNode(id engine.NodeID) *nodeInfo {
 func previousText(before []engine.Field, f engine.Field) (was string, changed bool) {
 	for _, b := range before {
 		if b.ID == f.ID {
-			return narrate.Empty(b.Text), b.Text != f.Text
+			return narrate.DashIfEmpty(b.Text), b.Text != f.Text
 		}
 	}
 	return "", true
@@ -95,7 +95,7 @@ const maxDots = 5
 func formatField(f engine.Field) string {
 	have, need := f.Count.Have, f.Count.Need
 	if have < 0 || need < 1 || need > maxDots || have > need {
-		return narrate.Empty(f.Text)
+		return narrate.DashIfEmpty(f.Text)
 	}
 	return strings.Repeat("●", have) + strings.Repeat("○", need-have)
 }
@@ -260,7 +260,7 @@ func (s *sheet) drawCrashEffect(a *nodeInfo) {
 // drawFacts draws the facts that the node recorded, under the heading "observer". They are hidden
 // in a local view.
 func (s *sheet) drawFacts(a *nodeInfo) {
-	if s.v.Fog != nil {
+	if s.v.LocalView != nil {
 		return
 	}
 	_, h := s.c.Size()
@@ -281,13 +281,13 @@ const maxNodeFacts = 400
 
 // cachedFacts returns up to limit facts of a node as text, by kind and newest first.
 func (s *sheet) cachedFacts(id engine.NodeID, limit int) []string {
-	if c := s.v.Cache; c != nil && c.nodeFacts.at == s.v.Point && c.nodeFacts.held == s.v.Held &&
+	if c := s.v.Cache; c != nil && c.nodeFacts.at == s.v.Point && c.nodeFacts.held == s.v.HidesOutcome &&
 		c.nodeFacts.node == id && c.nodeFacts.limit >= limit {
 		return c.nodeFacts.facts
 	}
 	out := s.formatFacts(id, limit)
 	if s.v.Cache != nil {
-		s.v.Cache.nodeFacts = nodeFactCache{s.v.Point, s.v.Held, id, limit, out}
+		s.v.Cache.nodeFacts = nodeFactCache{s.v.Point, s.v.HidesOutcome, id, limit, out}
 	}
 	return out
 }
@@ -303,7 +303,7 @@ func (s *sheet) formatFacts(id engine.NodeID, limit int) (out []string) {
 			if s.v.isFresh(f) {
 				mark = " *"
 			}
-			out = append(out, narrate.OnScreenIn(s.v.World, narrate.Fact(s.p, f))+mark)
+			out = append(out, narrate.WithDisplayNamesIn(s.v.World, narrate.Fact(s.p, f))+mark)
 			if len(out) >= limit {
 				return out
 			}

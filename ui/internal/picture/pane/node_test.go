@@ -11,7 +11,7 @@ import (
 
 func drawNode(v *pane.View, w, h int) string {
 	c := canvas.New(w, h, canvas.Mono(), false)
-	pane.Node(c, v)
+	pane.DrawNode(c, v)
 	return c.String()
 }
 
@@ -50,12 +50,12 @@ func TestDocument(t *testing.T) {
 				{Label: panel.Span{Text: "P2", Node: "P2"}, Value: 1.5}}},
 	}
 	c := canvas.New(44, 34, canvas.Mono(), false)
-	pane.Document(c, doc, v)
+	pane.DrawDocument(c, doc, v)
 	checkGolden(t, "document", c.String())
-	if got := c.At(findText(t, c, "A1")); got != pane.NodeTarget("A1") {
+	if got := c.TargetAt(findText(t, c, "A1")); got != pane.NodeTarget("A1") {
 		t.Errorf("a click on A1 hits %v, want A1", got)
 	}
 	for w := range 40 {
-		pane.Document(canvas.New(w, 5, canvas.Mono(), false), doc, v)
+		pane.DrawDocument(canvas.New(w, 5, canvas.Mono(), false), doc, v)
 	}
 }

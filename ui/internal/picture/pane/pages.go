@@ -12,13 +12,13 @@ import (
 	"synod/ui/internal/text/textwidth"
 )
 
-// Pages returns the number of pages into which What divides its text in w by h cells. It returns 0 for
+// CaptionPages returns the number of pages into which DrawCaption divides its text in w by h cells. It returns 0 for
 // text that has to be seen at once, such as an open question with its answers.
-func Pages(v *View, w, h int) int { return len(cachedWhatContent(v, w).pagesFor(v, w, h)) }
+func CaptionPages(v *View, w, h int) int { return len(cachedWhatContent(v, w).pagesFor(v, w, h)) }
 
 // hasNote reports whether an author has written about the step at the cursor.
 func (v *View) hasNote() bool {
-	return slices.ContainsFunc(v.Heard(), func(e *script.Entry) bool { return e.Kind == script.Narrate })
+	return slices.ContainsFunc(v.VisibleEntries(), func(e *script.Entry) bool { return e.Kind == script.Narrate })
 }
 
 // pagesFor divides the caption below a picture into pages of h lines, and caches them. It returns nil if the text is

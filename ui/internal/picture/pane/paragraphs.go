@@ -6,7 +6,7 @@ import (
 	"synod/engine/script"
 )
 
-// Paragraphs returns the text that What or Stage draws, without line breaks and questions. An author's
+// Paragraphs returns the text that DrawCaption or DrawProjectorCaption draws, without line breaks and questions. An author's
 // note comes first, and replaces the generated reason.
 func Paragraphs(v *View) (paragraphs []string) {
 	const unlimitedWidth = 1 << 20 // each paragraph then takes one line

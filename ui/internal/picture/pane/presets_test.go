@@ -53,7 +53,7 @@ func (f *fixture) checkPanes(t *testing.T) {
 			t.Errorf("%q is truncated:\n%s", e.Text, got)
 		}
 	}
-	for i, as := range []pane.Space{{Right: true}, {Zoom: 1}, {Right: true, Zoom: 1}, {Zoom: 2}} {
+	for i, as := range []pane.SequenceOptions{{IsHorizontal: true}, {Zoom: 1}, {IsHorizontal: true, Zoom: 1}, {Zoom: 2}} {
 		if v.Point.Step%8 != i {
 			continue
 		}
@@ -62,7 +62,7 @@ func (f *fixture) checkPanes(t *testing.T) {
 			t.Errorf("%+v does not show the cursor:\n%s", as, got)
 		}
 	}
-	f.space = pane.Space{}
+	f.space = pane.SequenceOptions{}
 	if got := drawPane(f, "timeline", 76, 1, false); !strings.Contains(got, "█") {
 		t.Errorf("the timeline does not show the cursor:\n%s", got)
 	}
@@ -70,7 +70,7 @@ func (f *fixture) checkPanes(t *testing.T) {
 
 func firstWords(v *pane.View) string {
 	c := canvas.New(200, 40, canvas.Mono(), false)
-	pane.What(c, v)
+	pane.DrawCaption(c, v)
 	words := strings.Fields(c.String())
 	return strings.Join(words[1:3], " ")
 }
@@ -111,7 +111,7 @@ func TestNodeDescribesCrashLoss(t *testing.T) {
 		v := s.view()
 		v.Node = node
 		c := canvas.New(60, 6, canvas.Mono(), false)
-		pane.Node(c, v)
+		pane.DrawNode(c, v)
 		if !strings.Contains(c.String(), want) {
 			t.Errorf("%s: %q is not in\n%s", node, want, c)
 		}

@@ -13,10 +13,10 @@ import (
 	"synod/ui/internal/text/textwidth"
 )
 
-// Properties draws the status of the promised properties: ✓ with the number of times exercised, ·
+// DrawProperties draws the status of the promised properties: ✓ with the number of times exercised, ·
 // not yet exercised, ✗ violated, with the reason. The scenario's own property comes first,
 // underlined, then violated ones, and reachability properties last. A star marks those that the last step exercised.
-func Properties(c *canvas.Canvas, v *View) {
+func DrawProperties(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
 	b := cachedBoard(v)
 	if v.isCovered(CoverProperties) {
@@ -98,13 +98,13 @@ func cachedBoard(v *View) *propertyBoard {
 func newBoard(v *View) *propertyBoard {
 	sys := v.World.System()
 	props, at := sys.Properties(), v.Point
-	if v.Held && at.Parent != nil {
+	if v.HidesOutcome && at.Parent != nil {
 		at = at.Parent // this step's effect on the properties might be the answer
 	}
 	var out []verdict
 	for i := range props {
 		m := verdict{Property: &props[i], Tally: at.Score[i], state: at.Score[i].State(), about: props[i].ID == sys.Config().About}
-		if before := v.Point.Parent; before != nil && !v.Held {
+		if before := v.Point.Parent; before != nil && !v.HidesOutcome {
 			m.fresh = before.Score[i] != m.Tally
 		}
 		for f := range m.texts {
@@ -143,7 +143,7 @@ func (v *verdict) reasonLines(w int) []line {
 
 // reasonLines returns the caveat about assumed steps, if any, and the reasons for the verdicts.
 func (b *propertyBoard) reasonLines(w int) (lines []line) {
-	if on := narrate.Resting(b.v.World); on != "" {
+	if on := narrate.DescribeAssumptions(b.v.World); on != "" {
 		lines = wrapLine(line{mark: assumedMark.glyph, style: assumedMark.style, x: 2, text: on}, w, false)
 	}
 	for i := range b.entries {
@@ -284,25 +284,25 @@ func canvasHeight(c *canvas.Canvas) int {
 func drawQuery(c *canvas.Canvas, v *View) int {
 	w, h := c.Size()
 	switch {
-	case v.Asked == nil && (h < 2 || isMainPropertyDecided(v)):
+	case v.Query == nil && (h < 2 || isMainPropertyDecided(v)):
 		return 0
-	case v.Asked == nil:
+	case v.Query == nil:
 		x := c.Text(0, h-1, v.keyOf("check"), canvas.Select.Bold())
 		c.Text(x+2, h-1, defaultQuestion(v), canvas.Frame)
 		return 1
 	}
 	x := c.Text(0, h-1, v.keyOf("check"), canvas.Select.Bold())
 	st := canvas.Plain.Bold()
-	if v.Asked.Run {
+	if v.Query.HasRun {
 		st = canvas.Danger.Bold()
 	}
 	hint := ""
-	if v.Asked.Run {
+	if v.Query.HasRun {
 		hint = "  " + v.keyOf("take") + ": step through it"
 	}
-	text := v.Asked.Question + "  " + v.Asked.Answer
+	text := v.Query.Question + "  " + v.Query.Answer
 	if textwidth.Cells(text)+x+2+textwidth.Cells(hint) > w {
-		text = v.Asked.Answer
+		text = v.Query.Answer
 	}
 	at := c.TextMax(x+2, h-1, w-x-2-textwidth.Cells(hint), text, st)
 	c.Text(at, h-1, hint, canvas.Select.Bold())
@@ -361,7 +361,7 @@ func flowWatches(c *canvas.Canvas, v *View, w int) int {
 	x, y := 0, 0
 	for i, it := range v.Watches {
 		text := it.Text + " = " + it.Value
-		if it.Fresh {
+		if it.HasChanged {
 			text += " *"
 		}
 		n := min(w, textwidth.Cells(text)+2)
@@ -385,11 +385,11 @@ func drawWatch(c *canvas.Canvas, x, y int, it *debugger.Watch) {
 	x = c.Text(x, y, "= ", canvas.Select.Bold())
 	x = c.Text(x, y, it.Text+" ", canvas.Frame)
 	st := canvas.Plain
-	if it.Fresh {
+	if it.HasChanged {
 		st = canvas.Fresh.Bold()
 	}
 	x = c.Text(x, y, "= "+it.Value, st)
-	if it.Fresh {
+	if it.HasChanged {
 		c.Text(x, y, " *", st)
 	}
 }

@@ -10,18 +10,18 @@ import (
 	"synod/ui/internal/picture/diagram"
 )
 
-// maxLookBack is the number of steps before the cursor that Recent considers, so that its cost does
+// maxLookBack is the number of steps before the cursor that DrawRecentSteps considers, so that its cost does
 // not depend on the length of the run.
 const maxLookBack = 200
 
-// Recent draws the steps up to the cursor as an upright sequence diagram. Routine steps in simulated time,
+// DrawRecentSteps draws the steps up to the cursor as an upright sequence diagram. Routine steps in simulated time,
 // such as heartbeats, are left out.
-func Recent(c *canvas.Canvas, v *View) {
+func DrawRecentSteps(c *canvas.Canvas, v *View) {
 	plain := *v
-	plain.Space, plain.Focus = Space{}, OnNext
+	plain.SequenceOptions, plain.Focus = SequenceOptions{}, OnNext
 	s := newSequenceView(&plain)
 	s.Terse = true
-	room, first := s.On(c)-s.Now(), v.Point
+	room, first := s.SetCanvas(c)-s.CursorLength(), v.Point
 	var worlds []*engine.World
 	s.Moments = make([]diagram.Moment, 0, max(0, room))
 	for p := v.Point; p.Parent != nil && p.Parent.World != nil && v.Point.Step-p.Step < maxLookBack; p = p.Parent {
@@ -29,7 +29,7 @@ func Recent(c *canvas.Canvas, v *View) {
 			continue
 		}
 		m := s.momentAt(p.Step)
-		room -= s.Long(&m)
+		room -= s.MomentLength(&m)
 		if room < 0 && len(s.Moments) > 0 {
 			break
 		}
@@ -37,12 +37,12 @@ func Recent(c *canvas.Canvas, v *View) {
 	}
 	worlds = append(worlds, first.World)
 	if len(s.Moments) > 0 {
-		s.Here = s.Moments[0].Step
+		s.CurrentStep = s.Moments[0].Step
 	}
 	slices.Reverse(s.Moments)
 	slices.Reverse(worlds)
-	s.Lasting(worlds)
-	s.Bars = slices.DeleteFunc(s.Bars, func(b diagram.Bar) bool { return b.What == diagram.Asks })
+	s.AddBars(worlds)
+	s.Bars = slices.DeleteFunc(s.Bars, func(b diagram.Bar) bool { return b.Kind == diagram.PendingBar })
 	if first.Parent == nil { // later, lanes would come and go as the steps scroll
 		s.dropUnusedLanes()
 	}
@@ -59,7 +59,7 @@ func (s *sequenceView) dropUnusedLanes() {
 	}
 	if len(members.Dots) < len(s.Lanes) {
 		s.Next = &members // Keep spares the lanes of the next step
-		s.Keep(0)
+		s.LimitLanes(0)
 		s.Next, s.Hidden = nil, 0
 	}
 }

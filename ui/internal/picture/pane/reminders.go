@@ -42,7 +42,7 @@ func (v *View) recallViolation() string {
 	if violatedIndexes == nil {
 		return ""
 	}
-	isViolatedByThisStep := narrate.NewViolation(v.Point) >= 0
+	isViolatedByThisStep := narrate.FindNewViolation(v.Point) >= 0
 	if isViolatedByThisStep {
 		return ""
 	}
@@ -53,7 +53,7 @@ func (v *View) recallViolation() string {
 	}
 
 	message := explain.ClarifyViolation(result, v.World.History())
-	withDisplayNames := narrate.OnScreenIn(v.World, message)
+	withDisplayNames := narrate.WithDisplayNamesIn(v.World, message)
 	return fmt.Sprintf("Violation at step %d: %s.", result.At, narrate.Clean(withDisplayNames))
 }
 

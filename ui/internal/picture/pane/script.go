@@ -90,7 +90,7 @@ func searchTaskLines(v *View, task *script.Entry, w int) []line {
 	if result := v.Trials[task]; result != "" {
 		return render("·", cleanParagraphs(result))
 	}
-	instruction := v.Waiting
+	instruction := v.TrialPrompt
 	return render("◇", instruction)
 }
 
@@ -106,12 +106,12 @@ func goalLines(v *View, w int) []line {
 	out := goal.wrap(w)
 
 	var parts []line
-	for _, part := range v.Parts {
+	for _, part := range v.GoalParts {
 		parts = append(parts, goalPartLine(part))
 	}
 	out = append(out, arrangeItems(parts, w)...)
 
-	if whyUnreachable := v.Lost; whyUnreachable != "" {
+	if whyUnreachable := v.GoalLostReason; whyUnreachable != "" {
 		warning := line{text: whyUnreachable}.withMark("✗", canvas.Danger.Bold(), indent)
 		out = append(out, warning.wrap(w)...)
 	}
@@ -119,7 +119,7 @@ func goalLines(v *View, w int) []line {
 }
 
 // goalPartLine renders one part of an exercise's goal, coloured by whether it is achieved, failed or still open.
-func goalPartLine(part Part) line {
+func goalPartLine(part GoalPart) line {
 	const indent = 2
 	switch part.Mark {
 	case styled.Check:
@@ -130,16 +130,16 @@ func goalPartLine(part Part) line {
 	return line{text: part.Text}.withMark(part.Mark, canvas.Select, indent)
 }
 
-// Part is a part of an exercise's goal. Mark is ✓ if it holds, · if it does not yet, and ✗ if it
+// GoalPart is a part of an exercise's goal. Mark is ✓ if it holds, · if it does not yet, and ✗ if it
 // has become unreachable.
-type Part struct{ Mark, Text string }
+type GoalPart struct{ Mark, Text string }
 
 // Question returns the open question at the cursor, or nil.
-func (v *View) Question() *script.Entry { return narrate.Question(v.Script, v.Answers) }
+func (v *View) Question() *script.Entry { return narrate.FindOpenQuestion(v.Script, v.Answers) }
 
-// Heard returns the script's entries at the cursor, up to and including the open question. Later
+// VisibleEntries returns the script's entries at the cursor, up to and including the open question. Later
 // ones might give the answer away.
-func (v *View) Heard() []*script.Entry {
+func (v *View) VisibleEntries() []*script.Entry {
 	if i := slices.Index(v.Script, v.Question()); i >= 0 {
 		return v.Script[:i+1]
 	}
@@ -180,7 +180,7 @@ func questionLines(v *View, e *script.Entry, w int) []line {
 	question := line{mark: "?", style: canvas.Select.Bold(), x: 3, text: cleanParagraphs(e.Text),
 		ink: canvas.Plain.Bold(), hasMarkOnce: true}
 	out := question.wrap(w)
-	if given := cmp.Or(v.Answers[e], v.Tried[e]); given > 0 && e.Answers[given-1].Because != "" {
+	if given := cmp.Or(v.Answers[e], v.WrongAnswers[e]); given > 0 && e.Answers[given-1].Because != "" {
 		for place, l := range answerLines(v, e) {
 			out = append(out, wrapLine(l, w, false)...)
 			if quiz.NumberAt(e, place+1) == given {
@@ -194,8 +194,8 @@ func questionLines(v *View, e *script.Entry, w int) []line {
 		answers = verdictLines(v, e)
 	}
 	out = append(out, v.arrangeAnswers(e, answers, w)...)
-	if v.Room != "" && v.Answers[e] == 0 {
-		out = append(out, wrapLine(line{x: 3, text: v.Room}, w, false)...)
+	if v.PollStatus != "" && v.Answers[e] == 0 {
+		out = append(out, wrapLine(line{x: 3, text: v.PollStatus}, w, false)...)
 	}
 	return append(out, explanationLines(v, e, w)...)
 }
@@ -213,12 +213,12 @@ func answerLines(v *View, e *script.Entry) (out []line) {
 		switch {
 		case given > 0 && a.Right:
 			l.text, l.ink = l.text+" · right", canvas.Good.Bold()
-		case given == i+1, v.Tried[e] == i+1:
+		case given == i+1, v.WrongAnswers[e] == i+1:
 			l.text, l.ink = l.text+" · wrong", canvas.Danger
 		case given > 0:
 			l.ink = canvas.Muted
 		}
-		if counts := v.Counts[e]; i < len(counts) {
+		if counts := v.Votes[e]; i < len(counts) {
 			l.text = fmt.Sprintf("%3d %-*s %s", counts[i], longestBar, voteBar(counts, i), l.text)
 		}
 		out = append(out, l)
@@ -230,7 +230,7 @@ func answerLines(v *View, e *script.Entry) (out []line) {
 // the audience has voted on.
 func verdictLines(v *View, e *script.Entry) (shown []line) {
 	for place, l := range answerLines(v, e) {
-		if n := quiz.NumberAt(e, place+1); e.Answers[n-1].Right || v.Answers[e] == n || v.Counts[e] != nil {
+		if n := quiz.NumberAt(e, place+1); e.Answers[n-1].Right || v.Answers[e] == n || v.Votes[e] != nil {
 			shown = append(shown, l)
 		}
 	}
@@ -269,7 +269,7 @@ func solutionLines(v *View, w int) (out []line) {
 
 // arrangeAnswers is like arrangeItems, but always stacks answers that have vote bars.
 func (v *View) arrangeAnswers(e *script.Entry, answers []line, w int) (out []line) {
-	if v.Counts[e] == nil {
+	if v.Votes[e] == nil {
 		return arrangeItems(answers, w)
 	}
 	for _, l := range answers {

@@ -14,9 +14,9 @@ import (
 	"synod/ui/internal/text/textwidth"
 )
 
-// Selection replaces the Next pane on a screen whose picture already shows the possible steps. It draws the watched
+// DrawSelection replaces the Next pane on a screen whose picture already shows the possible steps. It draws the watched
 // expressions, and then the model checker's answer or else the selected step. A preview follows if it fits.
-func Selection(c *canvas.Canvas, v *View) {
+func DrawSelection(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
 	top := min(WatchesHeight(v, w), h)
 	flowWatches(c.In(canvas.Rect{W: w, H: top}), v, w)
@@ -27,8 +27,8 @@ func Selection(c *canvas.Canvas, v *View) {
 		lines = append(lines, selectionPreview(v, w)...)
 	}
 
-	if v.Asked == nil && v.Row() != nil {
-		c = c.Aim(RowTarget(v.Selected)) // make the text clickable
+	if v.Query == nil && v.Row() != nil {
+		c = c.WithTarget(RowTarget(v.Selected)) // make the text clickable
 	}
 	colors := v.captionPalette()
 	for i, l := range lines[:min(room, len(lines))] {
@@ -36,7 +36,7 @@ func Selection(c *canvas.Canvas, v *View) {
 	}
 }
 
-// SelectionHeight returns the number of lines that Selection needs at width w: in all, and without
+// SelectionHeight returns the number of lines that DrawSelection needs at width w: in all, and without
 // the preview.
 func SelectionHeight(v *View, w int) (all, must int) {
 	all = WatchesHeight(v, w) + len(selectionLines(v, w))
@@ -49,9 +49,9 @@ const maxMessageSentence = 52
 // selectionLines renders the model checker's answer if there is one, and otherwise the selected next step.
 func selectionLines(v *View, w int) []line {
 	switch {
-	case v.Asked != nil:
-		answer := line{text: v.Asked.Question + " " + v.Asked.Answer, ink: canvas.Plain.Bold()}
-		if v.Asked.Run { // such as a counterexample
+	case v.Query != nil:
+		answer := line{text: v.Query.Question + " " + v.Query.Answer, ink: canvas.Plain.Bold()}
+		if v.Query.HasRun { // such as a counterexample
 			answer.text += " · " + v.keyOf("take") + " steps through it"
 			answer.ink = canvas.Danger.Bold()
 		}
@@ -87,7 +87,7 @@ func (v *View) selectedStepLine(w int) line {
 }
 
 func selectionPreview(v *View, w int) []line {
-	if v.Asked != nil || v.hidesNextStep() {
+	if v.Query != nil || v.hidesNextStep() {
 		return nil
 	}
 	return previewLines(v, w)
@@ -95,7 +95,7 @@ func selectionPreview(v *View, w int) []line {
 
 // describeRow returns a possible step as a sentence without its full stop. If that is wider than w, its long
 // values are shortened, as in a label. If it has none, or exceeds even maxW, a message or a request has only its name.
-func (v *View) describeRow(row *session.Row, w, maxW int) string {
+func (v *View) describeRow(row *session.NextStep, w, maxW int) string {
 	p, c := v.World.Protocol(), row.Choice
 	name, whole := c.Kind, c.Kind
 	switch {
@@ -108,7 +108,7 @@ func (v *View) describeRow(row *session.Row, w, maxW int) string {
 			label = explain.LabelChoice(v.World, c)
 		}
 		whole = cmp.Or(label, p.Named(strings.TrimSpace(name+" "+c.Key)))
-	case row.Prompt:
+	case row.NeedsArguments:
 		whole += "(" + strings.Join(nameRequiredArgs(row.Spec), ", ") + ")"
 	case c.Verb == engine.CallOp:
 		whole = explain.FormatCall(v.World.System(), c)

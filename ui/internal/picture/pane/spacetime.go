@@ -14,16 +14,16 @@ import (
 	"synod/ui/internal/picture/emphasis"
 )
 
-// SpaceTime draws the current line of the run as a sequence diagram, with a lane per host and a row
+// DrawSequence draws the current line of the run as a sequence diagram, with a lane per host and a row
 // per step. A message is drawn where it is received, labelled with the step that sent it. The
 // selected choice is previewed after the cursor, and the messages in flight are listed below.
 // View.Scroll moves the diagram by steps.
-func SpaceTime(c *canvas.Canvas, v *View) {
+func DrawSequence(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
 	s := newSequenceView(v)
 	foot := s.buildFooter(w, max(1, h/4))
 	room := h - foot.height
-	if v.Space.Zoom == 0 {
+	if v.SequenceOptions.Zoom == 0 {
 		s.drawDetailed(c.In(canvas.Rect{W: w, H: max(1, room)}))
 	} else {
 		drawLegendLine(c, 1, room-1, s.drawZoomedOut(c.In(canvas.Rect{W: w, H: max(1, room-1)})))
@@ -31,7 +31,7 @@ func SpaceTime(c *canvas.Canvas, v *View) {
 	foot.draw(c, &s.hues, room)
 }
 
-// sequenceView holds the working state of SpaceTime.
+// sequenceView holds the working state of DrawSequence.
 type sequenceView struct {
 	v     *View
 	sys   *engine.System
@@ -48,10 +48,10 @@ func newSequenceView(v *View) *sequenceView {
 		s.shift = v.Scroll
 	}
 	s.Diagram = cells.Diagram{
-		Time: diagram.Lanes(v.World, v.Nodes()), Right: v.Space.Right, Digits: len(strconv.Itoa(len(s.line))), Here: v.Point.Step,
+		Sequence: diagram.NewSequence(v.World, v.Nodes()), IsHorizontal: v.SequenceOptions.IsHorizontal, Digits: len(strconv.Itoa(len(s.line))), CurrentStep: v.Point.Step,
 		Look: s.momentLook, Lane: s.laneLook, Write: s.hues.drawText,
 	}
-	if v.Space.Causes || v.Space.Clocks {
+	if v.SequenceOptions.Causes || v.SequenceOptions.Clocks {
 		s.cone = s.newCone()
 	}
 	return s
@@ -68,10 +68,10 @@ func (s *sequenceView) drawDetailed(c *canvas.Canvas) {
 		next := s.takeMoment(s.v.World, row.Choice)
 		s.Next = &next
 		if s.v.isAnimating(row.Choice) {
-			s.Goes = s.v.recordWay
+			s.OnNextArrow = s.v.recordWay
 		}
 	}
-	room, made := s.On(c), map[int]diagram.Moment{}
+	room, made := s.SetCanvas(c), map[int]diagram.Moment{}
 	moment := func(i int) *diagram.Moment {
 		m, known := made[i]
 		if !known {
@@ -82,10 +82,10 @@ func (s *sequenceView) drawDetailed(c *canvas.Canvas) {
 	}
 	long := func(i int) (n int) {
 		if i > 0 {
-			n = s.Long(moment(i))
+			n = s.MomentLength(moment(i))
 		}
-		if i == s.Here {
-			n += s.Now()
+		if i == s.CurrentStep {
+			n += s.CursorLength()
 		}
 		return n
 	}
@@ -100,7 +100,7 @@ func (s *sequenceView) drawDetailed(c *canvas.Canvas) {
 		worlds = append(worlds, s.line[i].State())
 		room -= long(i)
 	}
-	s.Lasting(worlds)
+	s.AddBars(worlds)
 	s.Draw()
 }
 
@@ -114,7 +114,7 @@ func (s *sequenceView) momentAt(i int) diagram.Moment {
 		m.Text = s.cone.formatClock(s, i)
 	}
 	for _, e := range t.events {
-		if e.style.Role() == canvas.Danger && s.Right { // only the name; the reason is shown elsewhere
+		if e.style.Role() == canvas.Danger && s.IsHorizontal { // only the name; the reason is shown elsewhere
 			e.text, _, _ = strings.Cut(e.text, ": ")
 		}
 		n := s.Note(e.glyph, e.text, e.node)
@@ -126,7 +126,7 @@ func (s *sequenceView) momentAt(i int) diagram.Moment {
 
 // takeMoment returns the moment of a choice in a state, with its message named by View.Label.
 func (s *sequenceView) takeMoment(before *engine.World, c engine.Choice) diagram.Moment {
-	m := s.Take(before, c)
+	m := s.NewMoment(before, c)
 	if label, _ := s.v.messageLabel(before, c); label != "" && m.Arrow != nil {
 		m.Text = label
 	}
@@ -134,32 +134,34 @@ func (s *sequenceView) takeMoment(before *engine.World, c engine.Choice) diagram
 }
 
 // showsClock reports whether step i is labelled with its vector clock.
-func (s *sequenceView) showsClock(i int) bool { return s.v.Space.Clocks && s.cone.Event(i).Host >= 0 }
+func (s *sequenceView) showsClock(i int) bool {
+	return s.v.SequenceOptions.Clocks && s.cone.Event(i).Host >= 0
+}
 
 // momentLook returns the style of a step: dimmed after the cursor, highlighted if selected.
 func (s *sequenceView) momentLook(m *diagram.Moment) cells.Look {
 	if m == s.Next {
-		return cells.Look{Ink: canvas.Muted, Aim: RowTarget(s.v.Selected)}
+		return cells.Look{Ink: canvas.Muted, Target: RowTarget(s.v.Selected)}
 	}
-	l := cells.Look{Name: canvas.Frame, Aim: PointTarget{s.line[m.Step]}, Ends: s.showsClock(m.Step)}
-	if m.Step > s.Here {
+	l := cells.Look{Name: canvas.Frame, Target: PointTarget{s.line[m.Step]}, LabelsReceiver: s.showsClock(m.Step)}
+	if m.Step > s.CurrentStep {
 		l.Ink = canvas.Muted
 	}
 	if s.cone != nil {
 		l.Mark, l.Ink = s.cone.styleOf(m.Step)
 	}
-	if m.Step == s.Here {
+	if m.Step == s.CurrentStep {
 		l.Name = canvas.Select.Bold()
 	}
 	if m.Step == s.selectedStep() && (s.shift != 0 || s.cone != nil) {
-		l.Name, l.Lead = emphasis.Subject(canvas.Select), ">"
+		l.Name, l.Lead = emphasis.Fill(canvas.Select), ">"
 	}
 	return l
 }
 
 // laneLook returns the style of a lane's name.
-func (s *sequenceView) laneLook(l *diagram.Strand) cells.Look {
-	look := cells.Look{Name: canvas.Hue(l.Hue - 1).Bold(), Aim: NodeTarget(l.Nodes[0])}
+func (s *sequenceView) laneLook(l *diagram.Lifeline) cells.Look {
+	look := cells.Look{Name: canvas.Hue(l.Hue - 1).Bold(), Target: NodeTarget(l.Nodes[0])}
 	if slices.Contains(l.Nodes, s.v.Node) && !s.Terse {
 		look.Name = look.Name.Underline()
 	}
@@ -169,26 +171,26 @@ func (s *sequenceView) laneLook(l *diagram.Strand) cells.Look {
 // zoomSteps is the number of steps per mark at each zoom level, from 1.
 var zoomSteps = [...]int{1, 10, 100}
 
-// Farthest is the largest value of Space.Zoom.
-const Farthest = len(zoomSteps)
+// MaxZoom is the largest value of SequenceOptions.Zoom.
+const MaxZoom = len(zoomSteps)
 
-// Steps returns the number of steps that one mark of the diagram represents.
-func (s Space) Steps() int {
+// StepsPerMark returns the number of steps that one mark of the diagram represents.
+func (s SequenceOptions) StepsPerMark() int {
 	if s.Zoom == 0 {
 		return 1
 	}
-	return zoomSteps[min(s.Zoom, Farthest)-1]
+	return zoomSteps[min(s.Zoom, MaxZoom)-1]
 }
 
 // drawZoomedOut draws the diagram with a symbol for each step or group of steps, and returns the
 // symbols for the legend.
 func (s *sequenceView) drawZoomedOut(c *canvas.Canvas) []mark {
-	per := s.v.Space.Steps()
+	per := s.v.SequenceOptions.StepsPerMark()
 	s.Cell = 1
-	if s.Right && per == 1 {
+	if s.IsHorizontal && per == 1 {
 		s.Cell = 2
 	}
-	n := max(1, s.On(c)/s.Cell)
+	n := max(1, s.SetCanvas(c)/s.Cell)
 	first := max(0, min(s.selectedStep()/per-n*2/3, (len(s.line)-1)/per+1-n)) * per
 	marks := s.v.stepMarks(s.line)
 	stateAt := func(step int) *engine.World {
@@ -203,38 +205,38 @@ func (s *sequenceView) drawZoomedOut(c *canvas.Canvas) []mark {
 		switch {
 		case per == 1 && i > 0:
 			m = s.momentAt(i)
-		case i <= s.Here && s.Here <= last:
-			m.Step = s.Here
+		case i <= s.CurrentStep && s.CurrentStep <= last:
+			m.Step = s.CurrentStep
 		case i <= s.selectedStep() && s.selectedStep() <= last:
 			m.Step = s.selectedStep()
 		}
 		s.Moments = append(s.Moments, m)
 		worlds = append(worlds, stateAt(last))
 	}
-	s.Lasting(worlds)
+	s.AddBars(worlds)
 	g := s.pickMarks(first, per)
 	s.Mark = g.markAt
 	s.Draw()
 	return g.sortedMarks()
 }
 
-// Space holds the options of the sequence (space-time) diagram.
-type Space struct {
-	Causes bool // show each step's happens-before relation to the selected one
-	Clocks bool // show vector clocks instead of message labels
-	Right  bool // time runs right instead of down
-	Zoom   int  // 0 shows labels; up to Farthest, higher values show more steps
+// SequenceOptions holds the options of the sequence (space-time) diagram.
+type SequenceOptions struct {
+	Causes       bool // show each step's happens-before relation to the selected one
+	Clocks       bool // show vector clocks instead of message labels
+	IsHorizontal bool // time runs right instead of down
+	Zoom         int  // 0 shows labels; up to MaxZoom, higher values show more steps
 }
 
-// SpaceTitle returns the title of the sequence diagram, which names its options.
-func SpaceTitle(s Space) string {
+// SequenceTitle returns the title of the sequence diagram, which names its options.
+func SequenceTitle(s SequenceOptions) string {
 	text := "Sequence · time runs down"
-	if s.Right {
+	if s.IsHorizontal {
 		text = "Sequence · time runs right"
 	}
 	switch {
 	case s.Zoom > 0:
-		text += " · " + prose.Count(s.Steps(), "step", "steps") + " a mark"
+		text += " · " + prose.Count(s.StepsPerMark(), "step", "steps") + " a mark"
 	case !s.Clocks && !s.Causes:
 		text += " · (n) = the step that sent it"
 	}
@@ -322,7 +324,7 @@ func (s *sequenceView) importance(step *stepMark) int {
 }
 
 // markAt returns the mark of lane l in a moment, if it has one.
-func (z *zoomedMarks) markAt(moment int, l *diagram.Strand) (cells.Look, bool) {
+func (z *zoomedMarks) markAt(moment int, l *diagram.Lifeline) (cells.Look, bool) {
 	all := z.byHost[z.sys.HostOf(l.Nodes[0])]
 	if all == nil || all[moment] == nil {
 		return cells.Look{}, false
@@ -343,8 +345,8 @@ func (z *zoomedMarks) markAt(moment int, l *diagram.Strand) (cells.Look, bool) {
 	switch {
 	case z.cone != nil:
 		_, st = z.cone.styleOf(n.p.Step)
-	case n.p.Step > z.Here:
+	case n.p.Step > z.CurrentStep:
 		st = canvas.Muted
 	}
-	return cells.Look{Mark: m.glyph, Ink: st, Aim: PointTarget{n.p}}, true
+	return cells.Look{Mark: m.glyph, Ink: st, Target: PointTarget{n.p}}, true
 }

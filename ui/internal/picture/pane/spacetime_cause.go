@@ -68,7 +68,7 @@ func (c *causalCone) summaryLines(s *sequenceView, w, maxLines int) []line {
 		count[r]++
 	}
 	n := strconv.Itoa
-	head := narrate.Say("causes", n(c.at), n(count[timeline.Past]), n(count[timeline.Future]), n(count[timeline.Concurrent]))
+	head := narrate.Phrase("causes", n(c.at), n(count[timeline.Past]), n(count[timeline.Future]), n(count[timeline.Concurrent]))
 	out := wrapLine(line{x: 1, text: head, ink: canvas.Plain.Bold()}, w, false)
 	out = append(out, wrapLine(line{x: 1, text: c.explainRelation(s, s.v.Point.Step), ink: canvas.Plain}, w, false)...)
 	if len(out) > maxLines {
@@ -82,7 +82,7 @@ func (c *causalCone) summaryLines(s *sequenceView, w, maxLines int) []line {
 func (c *causalCone) explainRelation(s *sequenceView, here int) string {
 	switch {
 	case here == c.at || here == 0 || c.at == 0:
-		return narrate.Say("causes-alone")
+		return narrate.Phrase("causes-alone")
 	case c.relation[here] == timeline.Past:
 		return c.describeChain(s, here, c.at)
 	case c.relation[here] == timeline.Future:
@@ -108,31 +108,31 @@ func (c *causalCone) describeChain(s *sequenceView, from, to int) string {
 		if sent {
 			by = "causes-message"
 		}
-		hops = append(hops, narrate.Say(by, c.describeStep(s, step)))
+		hops = append(hops, narrate.Phrase(by, c.describeStep(s, step)))
 	}
 	if over := len(hops) - maxChainHops; over > 0 {
-		hops = append(append(hops[:maxChainHops-1:maxChainHops-1], narrate.Say("causes-more", strconv.Itoa(over))), hops[len(hops)-1])
+		hops = append(append(hops[:maxChainHops-1:maxChainHops-1], narrate.Phrase("causes-more", strconv.Itoa(over))), hops[len(hops)-1])
 	}
-	return narrate.Say("causes-way", c.describeStep(s, from), strings.Join(hops, ""))
+	return narrate.Phrase("causes-way", c.describeStep(s, from), strings.Join(hops, ""))
 }
 
 // explainConcurrent names the vector clock entries that show two steps to be concurrent.
 func (c *causalCone) explainConcurrent(s *sequenceView, a, b int) string {
 	ea, eb := c.Event(a), c.Event(b)
 	if ea.Host < 0 || eb.Host < 0 {
-		return narrate.Say("causes-between", c.describeStep(s, a), c.describeStep(s, b))
+		return narrate.Phrase("causes-between", c.describeStep(s, a), c.describeStep(s, b))
 	}
 	unheard := func(step int, e *timeline.Event, by int, other *timeline.Event) string {
 		host := hostName(s.v.World, s.sys.Hosts()[e.Host])
-		return narrate.Say("causes-unheard", strconv.Itoa(step), strconv.Itoa(e.Clock[e.Host]), host, strconv.Itoa(by), strconv.Itoa(other.Clock[e.Host]))
+		return narrate.Phrase("causes-unheard", strconv.Itoa(step), strconv.Itoa(e.Clock[e.Host]), host, strconv.Itoa(by), strconv.Itoa(other.Clock[e.Host]))
 	}
-	return narrate.Say("causes-neither", c.describeStep(s, a), c.describeStep(s, b), unheard(a, ea, b, eb), unheard(b, eb, a, ea))
+	return narrate.Phrase("causes-neither", c.describeStep(s, a), c.describeStep(s, b), unheard(a, ea, b, eb), unheard(b, eb, a, ea))
 }
 
 // describeStep names a step and the host on which it happened.
 func (c *causalCone) describeStep(s *sequenceView, step int) string {
 	if h := c.Event(step).Host; h >= 0 {
-		return narrate.Say("causes-at", strconv.Itoa(step), hostName(s.v.World, s.sys.Hosts()[h]))
+		return narrate.Phrase("causes-at", strconv.Itoa(step), hostName(s.v.World, s.sys.Hosts()[h]))
 	}
-	return narrate.Say("causes-network", strconv.Itoa(step))
+	return narrate.Phrase("causes-network", strconv.Itoa(step))
 }

@@ -40,7 +40,7 @@ func (f *footer) draw(c *canvas.Canvas, p *palette, y int) {
 	for _, t := range f.items {
 		on := c
 		if t.row >= 0 {
-			on = c.Aim(RowTarget(t.row))
+			on = c.WithTarget(RowTarget(t.row))
 		}
 		p.drawText(on, t.x, y+t.y, w-t.x, t.text, t.st)
 	}
@@ -50,7 +50,7 @@ func (f *footer) draw(c *canvas.Canvas, p *palette, y int) {
 // lines.
 func (s *sequenceView) flightFooter(w, maxLines int) (f footer) {
 	all := s.cachedParcels()
-	free := slices.IndexFunc(all, func(p diagram.Parcel) bool { return p.Why != "" })
+	free := slices.IndexFunc(all, func(p diagram.MessageGroup) bool { return p.Why != "" })
 	switch {
 	case len(all) == 0:
 		return footer{items: []footerItem{{1, 0, "in flight  nothing", canvas.Frame, -1}}, height: 1}
@@ -80,7 +80,7 @@ const flightIndent = 11
 
 // appendParcels wraps messages into f under a heading, until f has maxLines lines, and counts the
 // rest.
-func (s *sequenceView) appendParcels(f *footer, head string, all []diagram.Parcel, w, maxLines int) {
+func (s *sequenceView) appendParcels(f *footer, head string, all []diagram.MessageGroup, w, maxLines int) {
 	x, why := w, ""
 	put := func(text string, st canvas.Style, row int) {
 		f.items = append(f.items, footerItem{x, f.height - 1, text, st, row})
@@ -128,13 +128,13 @@ func (s *sequenceView) appendParcels(f *footer, head string, all []diagram.Parce
 }
 
 // cachedParcels returns the messages in flight at the cursor.
-func (s *sequenceView) cachedParcels() []diagram.Parcel {
+func (s *sequenceView) cachedParcels() []diagram.MessageGroup {
 	if s.v.Cache == nil {
-		return s.Flight(s.v.World)
+		return s.GroupInFlight(s.v.World)
 	}
 	now := &s.v.Cache.frame
 	if now.parcels == nil {
-		all := s.Flight(s.v.World)
+		all := s.GroupInFlight(s.v.World)
 		now.parcels = &all
 	}
 	return *now.parcels

@@ -13,9 +13,9 @@ import (
 	"synod/ui/internal/picture/emphasis"
 )
 
-// Stage is What for a projector: the step in one sentence, its outcomes on bands across the screen,
+// DrawProjectorCaption is DrawCaption for a projector: the step in one sentence, its outcomes on bands across the screen,
 // and the author's note. A step without a note gets its generated reason, if there is space.
-func Stage(c *canvas.Canvas, v *View) {
+func DrawProjectorCaption(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
 	p := newPalette(v.World.System())
 	h-- // the last line is a rule
@@ -33,7 +33,7 @@ func Stage(c *canvas.Canvas, v *View) {
 			return
 		}
 		if l.word != nil {
-			c.Letters(2, y, l.word.text, l.word.ink, l.word.gone)
+			c.LargeText(2, y, l.word.text, l.word.ink, l.word.gone)
 		}
 		if l.band {
 			c.HLine(0, y, w, " ", l.ink)
@@ -49,27 +49,27 @@ func Stage(c *canvas.Canvas, v *View) {
 	}
 }
 
-// StageHeight returns how many of h lines Stage wants if the picture below it needs picture lines.
-func StageHeight(v *View, w, h, picture int) int {
+// ProjectorCaptionHeight returns how many of h lines DrawProjectorCaption wants if the picture below it needs picture lines.
+func ProjectorCaptionHeight(v *View, w, h, picture int) int {
 	must := len(stageLines(v, w, 0, 0))
 	available := max(must, h-1-max(picture, h/2))
 	preferred := min(available, max(preferredStageRows, h/4))
 	return 1 + len(stageLines(v, w, available, preferred))
 }
 
-// StagePages returns the number of pages into which Stage divides its text in w by h cells, if v.Paged is set. It
+// ProjectorCaptionPages returns the number of pages into which DrawProjectorCaption divides its text in w by h cells, if v.Paged is set. It
 // returns 0 for an open question, which must be seen together with its answers.
-func StagePages(v *View, w, h int) int {
+func ProjectorCaptionPages(v *View, w, h int) int {
 	if v.hasOpenQuestion() && !v.isQuestionSkipped() {
 		return 0
 	}
 	return len(paginateStage(v, w, h-1))
 }
 
-// paginateStage divides the text that Stage cannot leave out into at least one page of whole sentences.
+// paginateStage divides the text that DrawProjectorCaption cannot leave out into at least one page of whole sentences.
 func paginateStage(v *View, w, h int) [][]line {
 	small := *v
-	small.Big = false
+	small.FitsLargeText = false
 
 	p := paginator{w: min(w-stageMargins, maxNoteWidth), h: max(1, h)}
 	for _, paragraph := range stageLines(&small, unlimitedWidth, 0, 0) {
@@ -85,16 +85,16 @@ const preferredStageRows = 5
 // alone.
 const maxQuestionLines = 9
 
-// stageMargins is the width of the Stage pane's left and right margins together.
+// stageMargins is the width of the left and right margins of the projector's caption together.
 const stageMargins = 2
 
-// stageLines returns the text of the Stage pane, which a presenter shows on a projector, for w by h cells. It has the
+// stageLines returns the text of the projector's caption pane, for w by h cells. It has the
 // chapter title, the step's headline, and then either the open question or the step's outcomes. The generated reason
 // is cut to the preferred number of rows, unless the view asks for the whole.
 func stageLines(v *View, w, h, preferredRows int) []line {
 	textWidth := w - stageMargins
 	s := &stage{View: v, w: w, h: h, preferredRows: preferredRows}
-	if v.Whole {
+	if v.ShowsAllActions {
 		s.preferredRows = h
 	}
 	s.author = v.stageAuthorLines(cachedWhatContent(v, textWidth), textWidth)
@@ -119,7 +119,7 @@ func stageLines(v *View, w, h, preferredRows int) []line {
 	return withoutHeadline
 }
 
-// stage is the text of the Stage pane while it is laid out. All generated text comes from one caption, so that no
+// stage is the text of the projector's caption pane while it is laid out. All generated text comes from one caption, so that no
 // sentence appears twice.
 type stage struct {
 	*View
@@ -155,7 +155,7 @@ func (s *stage) chooseCaption() caption {
 	return c
 }
 
-// stageContent returns the content of the What pane at width w, with c as its description of the step.
+// stageContent returns the content of the caption pane at width w, with c as its description of the step.
 func (v *View) stageContent(c caption, w int) *whatContent {
 	content := *cachedWhatContent(v, w)
 	describesStep := len(content.blocks[stepBlock].lines) > 0
@@ -257,7 +257,7 @@ func (s *stage) fitReason(usedRows int) []line {
 	case s.Concise:
 	case rows <= s.preferredRows:
 		return whole
-	case s.Whole, listsActions:
+	case s.ShowsAllActions, listsActions:
 		return nil
 	}
 
@@ -270,7 +270,7 @@ func (s *stage) fitReason(usedRows int) []line {
 // highlightAsBand returns a line's text in reverse video, as a band across the whole pane.
 func highlightAsBand(l line) line {
 	const margin = 1
-	return line{x: margin, text: l.text, ink: emphasis.Subject(l.ink), band: true}
+	return line{x: margin, text: l.text, ink: emphasis.Fill(l.ink), band: true}
 }
 
 // largeOutcome renders the step's main outcome in large letters, below usedRows. It returns nil if there is no such
@@ -310,7 +310,7 @@ func stageNoteLines(v *View, w int) (out []line) {
 		return nil
 	}
 
-	entriesUpToOpenQuestion := v.Heard()
+	entriesUpToOpenQuestion := v.VisibleEntries()
 	for _, e := range entriesUpToOpenQuestion {
 		switch {
 		case e.Kind == script.Narrate:
@@ -386,20 +386,20 @@ func (v *View) visibleGist() narrate.Gist {
 // width w.
 func (v *View) headlineWord(w int) *bigWord {
 	g := v.visibleGist()
-	if !v.Big || !g.Kind.Big() || g.Word == "" {
+	if !v.FitsLargeText || !g.Kind.IsShownLarge() || g.Word == "" {
 		return nil
 	}
-	out := &bigWord{text: v.sharedLayout().axis.ShortName(g.Word), gone: g.Kind == narrate.TakesAway, ink: canvas.Plain.Bold()}
+	out := &bigWord{text: v.sharedLayout().axis.ShortName(g.Word), gone: g.Kind == narrate.GistValueLost, ink: canvas.Plain.Bold()}
 	switch g.Kind {
-	case narrate.Breach:
+	case narrate.GistViolation:
 		out.ink, out.isVerdict = canvas.Danger.Bold(), true
-	case narrate.Settles:
+	case narrate.GistDecision:
 		out.ink, out.isVerdict = canvas.Good.Bold(), true
 	}
 	if mark := g.Kind.Mark(); mark != "" {
 		out.text = mark + " " + out.text
 	}
-	out.width = canvas.LettersWide(out.text)
+	out.width = canvas.LargeTextWidth(out.text)
 	if out.width == 0 || out.width+4+minCaptionWidth > w {
 		return nil
 	}
@@ -412,7 +412,7 @@ func (v *View) headlineWord(w int) *bigWord {
 func (s *stage) captionWord(word *bigWord) []line {
 	const spaceAroundWord, rightMargin = 5, 1
 	indent, w := word.width+spaceAroundWord, s.w-rightMargin
-	textRows := max(canvas.LettersHigh, min(s.h/4, maxCaptionLines))
+	textRows := max(canvas.LargeTextHeight, min(s.h/4, maxCaptionLines))
 
 	outcomes := s.step.outcomeParagraphs(indent)
 	text, ok := fitSentences(outcomes, 1, w, textRows)
@@ -453,7 +453,7 @@ func fitSentences(paragraphs []line, required, w, h int) (lines []line, ok bool)
 
 // beside returns the lines that show the word in large letters next to text, which must be indented to clear it.
 func (bw *bigWord) beside(text []line) []line {
-	out := make([]line, max(canvas.LettersHigh, len(text)))
+	out := make([]line, max(canvas.LargeTextHeight, len(text)))
 	copy(out, text)
 	out[0].word = bw // it is drawn downwards from the first line
 	return out
@@ -500,8 +500,8 @@ func captionLines(v *View, w int) (out []line) {
 	return out
 }
 
-// CaptionMost returns the height of the tallest caption in a script, at width w.
-func CaptionMost(s *script.Script, w int) (most int) {
+// MaxCaptionHeight returns the height of the tallest caption in a script, at width w.
+func MaxCaptionHeight(s *script.Script, w int) (most int) {
 	lines := 0
 	for i := range s.Entries {
 		switch e := &s.Entries[i]; e.Kind {

@@ -118,7 +118,7 @@ func viewAfter(t testing.TB, w *engine.World, lines ...string) *pane.View {
 		v.Before, v.Step, v.World = v.World, s, s.World()
 	}
 	for _, c := range v.World.Enabled(&engine.Menu{}, nil) {
-		v.Rows = append(v.Rows, session.Row{Choice: c})
+		v.Rows = append(v.Rows, session.NextStep{Choice: c})
 	}
 	v.Selected = -1
 	return v
@@ -139,7 +139,7 @@ func selectChoice(t testing.TB, v *pane.View, line string) *pane.View {
 
 func drawPicture(v *pane.View, w, h int) string {
 	c := canvas.New(w, h, canvas.Mono(), false)
-	pane.Cluster(c, v)
+	pane.DrawGrid(c, v)
 	return c.String()
 }
 
@@ -187,8 +187,8 @@ func TestNothingIsDrawnOutside(t *testing.T) {
 			for h := 0; h < 30; h += testenv.Pick(3, 1) {
 				c := canvas.New(w+2, h+2, canvas.Mono(), false)
 				in := c.In(canvas.Rect{X: 1, Y: 1, W: w, H: h})
-				pane.Cluster(in, v)
-				pane.Node(in, v)
+				pane.DrawGrid(in, v)
+				pane.DrawNode(in, v)
 				checkBorderIsBlank(t, c, w+2, h+2)
 			}
 		}

@@ -6,7 +6,7 @@ package pane
 func (v *View) isShortCaption() bool { return v.Terse }
 
 // showsReasons reports whether steps are explained. A brief view says only what happened.
-func (v *View) showsReasons() bool { return !v.Brief }
+func (v *View) showsReasons() bool { return !v.OmitsReasons }
 
 // showsOnlyAuthorText reports whether the generated text is left out, as it is for the viewer of a replay.
 func (v *View) showsOnlyAuthorText() bool { return v.ForViewer }
@@ -15,10 +15,10 @@ func (v *View) showsOnlyAuthorText() bool { return v.ForViewer }
 func (v *View) isBeforeFirstStep() bool { return v.Point.Parent == nil }
 
 // isQuestionSkipped reports whether the user has skipped the open question to see the step's outcome.
-func (v *View) isQuestionSkipped() bool { return v.Leaves }
+func (v *View) isQuestionSkipped() bool { return v.IsQuestionSkipped }
 
 // withholdsOutcome reports whether the step's outcome is held back, because it might answer the open question.
-func (v *View) withholdsOutcome() bool { return v.Held }
+func (v *View) withholdsOutcome() bool { return v.HidesOutcome }
 
 // isPartlyCovered reports whether the presenter has covered any part of the step.
 func (v *View) isPartlyCovered() bool { return v.Covered != 0 }

@@ -9,9 +9,9 @@ import (
 	"synod/ui/internal/picture/canvas"
 )
 
-// Timeline draws the whole current run in one row, with its key moments in words where they fit. Any
+// DrawTimeline draws the whole current run in one row, with its key moments in words where they fit. Any
 // further rows have the other branches, each from the place where it leaves that run.
-func Timeline(c *canvas.Canvas, v *View) {
+func DrawTimeline(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
 	if w < 1 || h < 1 {
 		return
@@ -38,7 +38,7 @@ func (v *View) outline() moments.Outline {
 	return o
 }
 
-// timelineView holds the working state of Timeline.
+// timelineView holds the working state of DrawTimeline.
 type timelineView struct {
 	v       *View
 	line    []*timeline.Point
@@ -51,7 +51,7 @@ func (t *timelineView) targetOf(step int) canvas.Target {
 	if step < len(t.line) {
 		return PointTarget{t.line[step]}
 	}
-	return moments.Ahead(step)
+	return moments.FutureStepTarget(step)
 }
 
 func (t *timelineView) isInRange(step int) bool {
@@ -72,13 +72,13 @@ func (t *timelineView) drawTrack(c *canvas.Canvas) {
 		case x > cursor:
 			glyph, style = "─", canvas.Frame
 		}
-		c.Aim(t.targetOf(step)).Put(x, 0, glyph, style)
+		c.WithTarget(t.targetOf(step)).Put(x, 0, glyph, style)
 	}
 }
 
 // drawLabels draws the words and symbols over the track. The one at the cursor is bold.
 func (t *timelineView) drawLabels(c *canvas.Canvas) {
-	if t.v.Fog != nil {
+	if t.v.LocalView != nil {
 		return // no node knows them
 	}
 	hidesOutcome := t.v.hidesStep(t.v.Point) || t.v.isCovered(CoverObserver) || t.v.isCovered(CoverProperties)
@@ -96,14 +96,14 @@ func (t *timelineView) drawLabels(c *canvas.Canvas) {
 		case !t.isInRange(l.Step):
 			style = canvas.Muted
 		}
-		c.Aim(t.targetOf(l.Step)).Text(l.X, 0, l.Text, style)
+		c.WithTarget(t.targetOf(l.Step)).Text(l.X, 0, l.Text, style)
 	}
 }
 
 // drawCursor draws a block at the current step.
 func (t *timelineView) drawCursor(c *canvas.Canvas) {
 	step := t.v.Point.Step
-	c.Aim(t.targetOf(step)).Put(t.row.Column(step), 0, "█", canvas.Select)
+	c.WithTarget(t.targetOf(step)).Put(t.row.Column(step), 0, "█", canvas.Select)
 }
 
 func labelStyle(l *moments.Label, hues *palette) canvas.Style {
@@ -141,9 +141,9 @@ func (t *timelineView) drawOtherBranches(c *canvas.Canvas) {
 		from := min(t.row.Column(first+own-1), to-1)
 		for x := from + 1; x <= to; x++ {
 			i := own + (len(b.Points)-1-own)*(x-from)/(to-from)
-			c.Aim(PointTarget{b.Points[i]}).Put(x, y, "─", canvas.Frame)
+			c.WithTarget(PointTarget{b.Points[i]}).Put(x, y, "─", canvas.Frame)
 		}
-		c.Aim(PointTarget{b.Points[own]}).Put(from, y, "└", canvas.Frame)
-		c.Aim(PointTarget{b.Tip()}).Text(to+1, y, name, canvas.Plain)
+		c.WithTarget(PointTarget{b.Points[own]}).Put(from, y, "└", canvas.Frame)
+		c.WithTarget(PointTarget{b.Tip()}).Text(to+1, y, name, canvas.Plain)
 	}
 }

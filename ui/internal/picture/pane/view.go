@@ -15,71 +15,71 @@ import (
 // View is everything that a frame is drawn from. The caller updates it when something changes, not
 // for every frame.
 type View struct {
-	Title    string
-	World    *engine.World // the state at the cursor
-	Point    *timeline.Point
-	Timeline *timeline.Timeline
-	Source   *script.Script  // nil if there is no script
-	End      int             // the last step of the line, even if it is still to come
-	NextMove *script.Entry   // the script's move from the cursor, or nil
-	Detour   bool            // the cursor has left the script
-	Script   []*script.Entry // the narration, questions and chapters at the cursor, in order
-	Parts    []Part          // the parts of the exercise's goal
-	Lost     string          // why and since when the goal is unreachable, if it is
-	Goal     string          // the exercise's goal and progress, if any
-	Step     *engine.Step    // the last step, explained; nil at the start
-	Before   *engine.World   // the state before Step; nil at the start
+	Title          string
+	World          *engine.World // the state at the cursor
+	Point          *timeline.Point
+	Timeline       *timeline.Timeline
+	Source         *script.Script  // nil if there is no script
+	End            int             // the last step of the line, even if it is still to come
+	NextMove       *script.Entry   // the script's move from the cursor, or nil
+	Detour         bool            // the cursor has left the script
+	Script         []*script.Entry // the narration, questions and chapters at the cursor, in order
+	GoalParts      []GoalPart      // the parts of the exercise's goal
+	GoalLostReason string          // why and since when the goal is unreachable, if it is
+	Goal           string          // the exercise's goal and progress, if any
+	Step           *engine.Step    // the last step, explained; nil at the start
+	Before         *engine.World   // the state before Step; nil at the start
 
-	Rows     []session.Row // the possible next steps
-	Selected int           // index into Rows
+	Rows     []session.NextStep // the possible next steps
+	Selected int                // index into Rows
 	// IsSelection is set if stepping forward would not take the selected row.
 	IsSelection bool
 	Preview     *engine.Step    // the selected choice, explained; may be nil
 	Node        engine.NodeID   // the selected node
 	Order       []engine.NodeID // the user's order of nodes; nil: the default order
 
-	Focus  Focus
-	Keys   Keys    // overrides DefaultKeys
-	Record string  // the path of the recording, if any
-	Speed  float64 // steps per second
-	Scroll int     // scroll offset of the focused pane, in lines or steps
-	Found  string  // the text to highlight in the log
-	Space  Space   // options of the sequence diagram
-	Travel *Travel // the running animation, or nil
+	Focus           Focus
+	Keys            Keys            // overrides DefaultKeys
+	RecordingPath   string          // the path of the recording, if any
+	Speed           float64         // steps per second
+	Scroll          int             // scroll offset of the focused pane, in lines or steps
+	SearchText      string          // the text to highlight in the log
+	SequenceOptions SequenceOptions // options of the sequence diagram
+	Travel          *Travel         // the running animation, or nil
 
-	Covered   Cover            // the parts hidden by the presenter
-	Held      bool             // hide the step's outcome, which might answer the open question
-	AsksLater bool             // a question is deferred, so reasons and previews are hidden
-	Leaves    bool             // the open question was skipped, to show the step's outcome
-	Titles    []string         // the chapters that begin with this step
-	Quiz      bool             // quiz mode: each step is predicted first
-	Watches   []debugger.Watch // the watched expressions
+	Covered           Cover            // the parts hidden by the presenter
+	HidesOutcome      bool             // hide the step's outcome, which might answer the open question
+	AsksLater         bool             // a question is deferred, so reasons and previews are hidden
+	IsQuestionSkipped bool             // the open question was skipped, to show the step's outcome
+	Titles            []string         // the chapters that begin with this step
+	Quiz              bool             // quiz mode: each step is predicted first
+	Watches           []debugger.Watch // the watched expressions
 
 	Branch *timeline.Branch // the selection in the Branches pane, or nil
 
-	Asked *Asked // the model checker query at the cursor, or nil
+	Query *QueryStatus // the model checker query at the cursor, or nil
 
-	Answers map[*script.Entry]int    // the answer to each question, from 1; absent: it is open
-	Trials  map[*script.Entry]string // the result of each search that the lesson asked for
-	Waiting string                   // the instruction for the search that the lesson waits for
-	Tried   map[*script.Entry]int    // the last wrong answer to each open question
-	Counts  map[*script.Entry][]int  // the audience's votes per answer; absent: not shown
-	Room    string                   // the status of the audience's vote, if any
+	Answers      map[*script.Entry]int    // the answer to each question, from 1; absent: it is open
+	Trials       map[*script.Entry]string // the result of each search that the lesson asked for
+	TrialPrompt  string                   // the instruction for the search that the lesson waits for
+	WrongAnswers map[*script.Entry]int    // the last wrong answer to each open question
+	Votes        map[*script.Entry][]int  // the audience's votes per answer; absent: not shown
+	PollStatus   string                   // the status of the audience's vote, if any
 
-	Line  []*timeline.Point // the run to measure column widths from; nil: the script's
-	About *narrate.Gist     // what to highlight; nil: the gist of the last step
-	Quiet bool              // hide messages in the picture
-	Small int               // the number of largest rulers to skip
+	Line          []*timeline.Point // the run to measure column widths from; nil: the script's
+	Highlight     *narrate.Gist     // what to highlight; nil: the gist of the last step
+	HidesMessages bool              // hide messages in the picture
+	SkippedRulers int               // the number of largest rulers to skip
 
-	Fog     *Fog           // the local view, or nil
-	Apart   *Apart         // differences from the compared view, or nil
-	Far     bool           // projector mode: large shapes and few words
-	Subject script.Subject // what the narration is about; the picture highlights it
-	Big     bool           // there is space for large letters
-	Concise bool           // Stage gives up the headline or large letters to stay within a few rows
-	Whole   bool           // Stage lists every action, and the whole reason if the picture leaves room for it
-	Brief   bool           // describe steps without their reasons
-	Lines   bool           // draw hosts without frames
+	LocalView       *LocalView     // the local view, or nil
+	Diff            *Diff          // differences from the compared view, or nil
+	IsProjected     bool           // projector mode: large shapes and few words
+	Subject         script.Subject // what the narration is about; the picture highlights it
+	FitsLargeText   bool           // there is space for large letters
+	Concise         bool           // DrawProjectorCaption gives up the headline or large letters to stay within a few rows
+	ShowsAllActions bool           // DrawProjectorCaption lists every action, and the whole reason if the picture leaves room for it
+	OmitsReasons    bool           // describe steps without their reasons
+	IsFrameless     bool           // draw hosts without frames
 
 	ForViewer bool // the run plays for an audience: the script's text is bold, and shown alone
 	OmitsCure bool // the faults are another user's, so the text does not say what to repair
@@ -89,24 +89,24 @@ type View struct {
 	Moment  *moments.Moment
 	Running bool
 	Terse   bool // the description is a picture's caption: it has no step number, and repeats no outcome
-	Page    int  // the page of the text that is shown, from 0; see Pages and StagePages
-	Paged   bool // Stage divides its text into pages
+	Page    int  // the page of the text that is shown, from 0; see CaptionPages and ProjectorCaptionPages
+	Paged   bool // DrawProjectorCaption divides its text into pages
 
 	// Label, if set, names messages as the picture does, and reports whether one is routine.
 	Label func(m *engine.Message) (label string, routine bool)
 
-	// Outline, if set, returns what Timeline draws, which may include steps that are still to come.
+	// Outline, if set, returns what DrawTimeline draws, which may include steps that are still to come.
 	Outline func() moments.Outline
 
-	Cache *Cache // may be nil
-	Still *Still // may be nil
+	Cache       *Cache       // may be nil
+	ScrollState *ScrollState // may be nil
 }
 
-// Asked is the display text of a model checker query: the question, and its answer or progress.
-type Asked struct {
+// QueryStatus is the display text of a model checker query: the question, and its answer or progress.
+type QueryStatus struct {
 	Question string
 	Answer   string
-	Run      bool // a run was found and can be stepped through
+	HasRun   bool // a run was found and can be stepped through
 }
 
 // Focus identifies the pane that receives keys.
@@ -132,9 +132,9 @@ type (
 	PointTarget struct{ *timeline.Point }
 )
 
-// Still holds scroll positions between frames, so that panes do not move more than necessary. The
+// ScrollState holds scroll positions between frames, so that panes do not move more than necessary. The
 // zero value is ready to use. Keep one per run.
-type Still struct {
+type ScrollState struct {
 	row int // the first visible row of the Next pane
 }
 
@@ -155,9 +155,9 @@ func (v *View) Nodes() []engine.NodeID {
 	return out
 }
 
-// Arrange moves the host of node id to the position of the host of node at. It reports whether it
+// MoveHost moves the host of node id to the position of the host of node at. It reports whether it
 // did, which requires both to be in the same section of the picture.
-func (v *View) Arrange(id, at engine.NodeID) bool {
+func (v *View) MoveHost(id, at engine.NodeID) bool {
 	sys := v.World.System()
 	if sys.Role(id) == nil || sys.Role(at) == nil || sys.HostOf(id) == sys.HostOf(at) ||
 		pictureSection(sys, id) != pictureSection(sys, at) {
@@ -192,5 +192,5 @@ func pictureSection(sys *engine.System, id engine.NodeID) (at int) {
 	return at
 }
 
-// Rings reports whether the protocol lays its nodes out on a ring.
-func (v *View) Rings() bool { return v.World.System().Protocol().Ring }
+// HasRing reports whether the protocol lays its nodes out on a ring.
+func (v *View) HasRing() bool { return v.World.System().Protocol().Ring }

@@ -11,10 +11,10 @@ import (
 	"synod/ui/internal/text/textwidth"
 )
 
-// What draws the "what just happened" pane: the narration at the cursor, the step in one sentence,
+// DrawCaption draws the "what just happened" pane: the narration at the cursor, the step in one sentence,
 // its outcomes, the reason and its citation. At the start it shows the scenario's summary. If v is
-// Terse, an author's note replaces the step's description, and long text is divided into Pages.
-func What(c *canvas.Canvas, v *View) {
+// Terse, an author's note replaces the step's description, and long text is divided into pages.
+func DrawCaption(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
 	colors := v.captionPalette()
 	content := cachedWhatContent(v, w)
@@ -115,9 +115,9 @@ func truncateAtWord(text string, width int) string {
 	return cut
 }
 
-// WhatHeight returns the number of lines that What needs at width w: in all, and without the reason,
+// CaptionHeight returns the number of lines that DrawCaption needs at width w: in all, and without the reason,
 // the citation and the rest of a very long step.
-func WhatHeight(v *View, w int) (all, must int) {
+func CaptionHeight(v *View, w int) (all, must int) {
 	a := cachedWhatContent(v, w)
 	for i, b := range a.blocks {
 		all += len(b.lines)
@@ -146,13 +146,13 @@ func (wc *whatContent) citationFitsInline(w int) bool {
 	return false
 }
 
-// block is a section of the What pane.
+// block is a section of the caption pane.
 type block struct {
 	lines   []line
 	omitted int // the number of further lines that did not fit
 }
 
-// The sections of the What pane, from top to bottom.
+// The sections of the caption pane, from top to bottom.
 const (
 	narrationBlock = iota
 	answeredBlock
@@ -165,7 +165,7 @@ const (
 	blockCount
 )
 
-// whatContent is the content of the What pane, wrapped to one width.
+// whatContent is the content of the caption pane, wrapped to one width.
 type whatContent struct {
 	blocks           [blockCount]block
 	blockage, reason ranked.Text // the sentences of blockageBlock and reasonBlock
@@ -229,7 +229,7 @@ func (wc *whatContent) linesReservedForNarration(h int) int {
 	return min(len(wc.blocks[narrationBlock].lines), spare)
 }
 
-// cachedWhatContent returns the content of the What pane at width w.
+// cachedWhatContent returns the content of the caption pane at width w.
 func cachedWhatContent(v *View, w int) *whatContent {
 	if v.Running {
 		return newRunningCaption(v, w)

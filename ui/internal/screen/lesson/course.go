@@ -29,10 +29,10 @@ type Host interface {
 	// PlayRole starts a Decide round in the named role. Leaving it returns to the lesson.
 	PlayRole(name string) tea.Cmd
 	// DiagramOptions returns how the run screen draws the sequence diagram.
-	DiagramOptions() pane.Space
+	DiagramOptions() pane.SequenceOptions
 	// Legible adapts the label of a key to the terminal's character set.
 	Legible(label string) string
-	ReportUnsaved(runs []*session.Unkept)
+	ReportUnsaved(runs []*session.SaveError)
 }
 
 // Course opens lessons, and remembers where the user left each one.
@@ -92,11 +92,11 @@ func (c *Course) OpenRecording(s *script.Script, at userdata.Place) bool {
 			}
 		}
 	}
-	reader, status, ok := session.Rejoin(s, at, c.startRecordedRun)
+	reader, status, ok := session.ReopenFromRecording(s, at, c.startRecordedRun)
 	if ok {
 		c.host.CloseScreens()
 		c.showReader(reader, status, nil)
-		reader.Looks()
+		reader.MarkViewOnly()
 	}
 	return ok
 }
@@ -108,11 +108,11 @@ func isLatestRecording(path string) bool {
 	return err == nil && last.Path == path
 }
 
-// openScene opens a scene of a lesson at a point; see session.Enter.
+// openScene opens a scene of a lesson at a point; see session.OpenScene.
 func (c *Course) openScene(l presets.Lesson, scene int, at string) error {
 	c.host.CloseScreens()
 	place, recording := c.lastPlace(l.ID)
-	reader, status, err := session.Enter(l, scene, at, place, recording, c.startRecordedRun)
+	reader, status, err := session.OpenScene(l, scene, at, place, recording, c.startRecordedRun)
 	if err != nil {
 		return err
 	}
@@ -137,7 +137,7 @@ func (c *Course) lastPlace(id string) (at userdata.Place, recording *script.Scri
 	if c.env.NoRecord {
 		return at, nil
 	}
-	return session.Was(id)
+	return session.LoadSavedPlace(id)
 }
 
 func (c *Course) startRecordedRun(p presets.Preset) (*session.Session, error) {
@@ -148,7 +148,7 @@ func (c *Course) startRecordedRun(p presets.Preset) (*session.Session, error) {
 	s.Inquiry.Yield = c.env.Yield
 	s.Journal.Start(c.env.Program, p.Name, c.env.Recorder(p.Name))
 	if !c.env.NoRecord {
-		s.Lesson.KeepProgress()
+		s.Lesson.EnableProgressSaving()
 	}
 	return s, nil
 }
@@ -207,10 +207,10 @@ func (c *Course) askAgain(missed []catalog.Scene, allLessons bool) tea.Cmd {
 		return c.host.Notify(narrate.Clean("there is no lesson with the question '" + first.Question.Text + "'"))
 	}
 	c.host.CloseScreens()
-	reader, err := session.Once(l, scene, first.Question, func(p presets.Preset) (*session.Session, error) {
+	reader, err := session.OpenForReview(l, scene, first.Question, func(p presets.Preset) (*session.Session, error) {
 		s, err := session.Open(p.Script, c.env.Protocols)
 		if err == nil && !c.env.NoRecord {
-			s.Lesson.KeepProgress()
+			s.Lesson.EnableProgressSaving()
 		}
 		return s, err
 	})

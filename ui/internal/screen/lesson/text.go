@@ -60,7 +60,7 @@ func (s *Screen) ScreenReaderText() (text []string, selected string) {
 func (s *Screen) layoutText(c session.Card, width int) []textRow {
 	b := &textBlock{width: width}
 	b.addParagraph("", c.Title, canvas.Plain.Bold())
-	hintReplacesText := s.card.hint != "" && c.Kind == session.YourTurn
+	hintReplacesText := s.card.hint != "" && c.Kind == session.ExerciseCard
 	if !hintReplacesText {
 		b.addParagraph("", s.expandKeys(c.Text), canvas.Plain)
 	}
@@ -68,22 +68,22 @@ func (s *Screen) layoutText(c session.Card, width int) []textRow {
 	b.addParagraph("", s.expandKeys(c.Explanation), canvas.Plain)
 
 	switch c.Kind {
-	case session.Asking:
+	case session.QuestionCard:
 		s.addQuestion(b, c.Entry)
-	case session.Trying: // an invitation to run the model checker, until there is a result
+	case session.TrialCard: // an invitation to run the model checker, until there is a result
 		text := cards.Trial(c)
 		if result := s.reader.Run.Lesson.Trials[c.Entry]; result != "" {
 			text = narrate.Clean(result)
 		}
 		b.addParagraph("", text, canvas.Plain.Bold())
-	case session.YourTurn:
+	case session.ExerciseCard:
 		if !c.Routine { // a routine step plays by itself
 			s.addTask(b)
 			s.addChoiceKeys(b, c)
 		}
-	case session.Reached:
+	case session.SolvedCard:
 		b.addParagraph("★ ", s.reader.Run.Lesson.DescribeResult(), canvas.Good.Bold())
-	case session.Closing:
+	case session.RecapCard:
 		s.addClosing(b)
 	}
 	return b.rows
@@ -117,9 +117,9 @@ func (s *Screen) addClosing(b *textBlock) {
 // addQuestion adds a question with its answers, and the reason below the one that was picked. Once
 // it is answered, only that one and the right ones remain.
 func (s *Screen) addQuestion(b *textBlock, q *script.Entry) {
-	given, tried := s.reader.Run.Lesson.Answers[q], s.reader.Run.Lesson.Tried[q]
+	given, tried := s.reader.Run.Lesson.Answers[q], s.reader.Run.Lesson.WrongAnswers[q]
 	b.addParagraph("", narrate.Clean(q.Text), canvas.Plain.Bold())
-	for position, index := range s.reader.Order(q) {
+	for position, index := range s.reader.AnswerOrder(q) {
 		answer, number, mark, style := &q.Answers[index], position+1, " ", canvas.Plain
 		picked := given == index+1 || tried == index+1
 		switch {
@@ -151,7 +151,7 @@ func (s *Screen) addQuestion(b *textBlock, q *script.Entry) {
 
 // addTask adds the exercise's goal and the progress towards it, or why it is out of reach.
 func (s *Screen) addTask(b *textBlock) {
-	if reason := s.reader.OutOfReach(); reason != "" {
+	if reason := s.reader.ExplainLostGoal(); reason != "" {
 		b.addParagraph("✗ ", s.expandKeys(reason), canvas.Danger.Bold())
 		return
 	}
@@ -162,7 +162,7 @@ func (s *Screen) addTask(b *textBlock) {
 // addGoal adds the exercise's goal and its parts.
 func (s *Screen) addGoal(b *textBlock) {
 	r := s.reader.Run
-	b.addParagraph("◇ ", fmt.Sprintf("%s (%s)", widget.AsSentence(narrate.Clean(r.Script.Head.Lesson.Task)), r.Lesson.DescribePace()),
+	b.addParagraph("◇ ", fmt.Sprintf("%s (%s)", widget.AsSentence(narrate.Clean(r.Script.Head.Lesson.Task)), r.Lesson.DescribeStepsTaken()),
 		canvas.Plain.Bold())
 	var parts []string
 	for _, p := range r.Lesson.GoalParts() {
@@ -196,7 +196,7 @@ func maxTextRows(c session.Card, width int) int {
 	if c.Verdict != "" {
 		return rowsOf(c.Text, width) + rowsOf(c.Verdict, width-2) + rowsOf(c.Explanation, width)
 	}
-	if c.Kind != session.Asking {
+	if c.Kind != session.QuestionCard {
 		return rowsOf(c.Title+" "+c.Text, width) + 1
 	}
 	rows, longestReason := rowsOf(c.Entry.Text, width), 0

@@ -224,7 +224,7 @@ func (s *Screen) Draw(c *canvas.Canvas) {
 	for i, r := range rows {
 		target := body
 		if r.option > 0 {
-			target = body.Aim(keymap.Button(keymap.Digits[r.option-1]))
+			target = body.WithTarget(keymap.Button(keymap.Digits[r.option-1]))
 		}
 		target.Text(0, top+i-s.scroll, r.text, r.style)
 	}

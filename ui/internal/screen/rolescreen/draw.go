@@ -52,7 +52,7 @@ func (s *Screen) paragraphs() []widget.Paragraph {
 		style = canvas.Fresh.Bold()
 	}
 	if s.isUnfolding() {
-		proof = []string{d.DescribeStep(s.run.Time.Cursor())}
+		proof = []string{d.DescribeStep(s.run.Timeline.Cursor())}
 	}
 	if s.isUnfolding() && d.Outcome == roleplay.Harmful {
 		headline = "✗ That breaks a rule. Watch what the network makes of it."
@@ -147,7 +147,7 @@ func drawOptions(c *canvas.Canvas, y int, options []string) {
 	const keyX, textX = 3, 6
 	for i, option := range options {
 		key := keymap.Digits[i]
-		clickable := c.Aim(keymap.Button(key))
+		clickable := c.WithTarget(keymap.Button(key))
 		clickable.Text(keyX, y+i, key+"  ", canvas.Select.Bold())
 		clickable.Text(textX, y+i, option, canvas.Plain)
 	}
@@ -156,7 +156,7 @@ func drawOptions(c *canvas.Canvas, y int, options []string) {
 // Buttons returns the options or, after a decision, the ways to go on.
 func (s *Screen) Buttons() (buttons []screen.Button) {
 	if s.isDecided() {
-		buttons = []screen.Button{{Key: "enter", Text: narrate.Capital(s.describeAdvance())}}
+		buttons = []screen.Button{{Key: "enter", Text: narrate.Capitalize(s.describeAdvance())}}
 	} else {
 		for i, option := range s.round.Current.Options {
 			buttons = append(buttons, screen.Button{Key: keymap.Digits[i], Text: option, Line: true})
@@ -170,7 +170,7 @@ func (s *Screen) Buttons() (buttons []screen.Button) {
 
 func (s *Screen) networkView() *network.View {
 	v := s.round.Current.NetworkView()
-	v.Box, v.ASCII = s.env.BoxLinks, s.env.ASCII
+	v.UsesBoxDrawing, v.ASCII = s.env.BoxLinks, s.env.ASCII
 	v.Highlight = []engine.NodeID{s.round.Current.You}
 	if s.env.Motion && s.isPlaying && v.At != nil {
 		v.Remaining = max(0, 1-float64(s.shownFor)/float64(glideTime))

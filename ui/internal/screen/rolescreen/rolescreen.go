@@ -125,7 +125,7 @@ func (s *Screen) canTakeBack() bool { return !s.isOver && s.isDecided() }
 func (s *Screen) hasHistory() bool { return !s.isOver && s.round.Current.HasHistory() }
 
 // isAtEnd reports whether the consequence has no further step.
-func (s *Screen) isAtEnd() bool { return s.run.Time.Next() == nil }
+func (s *Screen) isAtEnd() bool { return s.run.Timeline.Next() == nil }
 
 func (s *Screen) showDecision() {
 	d := s.round.Current
@@ -288,7 +288,7 @@ func (s *Screen) playNextStep() {
 		s.pause()
 		return
 	}
-	s.run.Seek(s.run.Time.Cursor().Step + 1)
+	s.run.Seek(s.run.Timeline.Cursor().Step + 1)
 	s.shownFor = 0
 }
 

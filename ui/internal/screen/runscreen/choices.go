@@ -25,7 +25,7 @@ type viewChoices struct {
 	picture           pictureChoice
 	history           string // which of the protocol's histories is shown; with "", the script or the run chooses
 	typedLines        string // the argument of a typed line "show algorithm", if that has chosen the view
-	diagram           pane.Space
+	diagram           pane.SequenceOptions
 	zoomed            bool
 	offsets           layout.Offsets
 	isOnResultPage    bool // the forward key has opened the picture at the end of a failing run
@@ -78,7 +78,7 @@ func (c *viewChoices) setGrid(r *runview.Run, grid bool) {
 
 // showPicture shows the network, the algorithm or the named history. For any other name, the run chooses the history.
 func (c *viewChoices) showPicture(r *runview.Run, name string) {
-	if _, ok := algorithm.CutShow(name); ok {
+	if _, ok := algorithm.ParseShowArgument(name); ok {
 		c.showAlgorithm()
 		c.typedLines = name
 		return
@@ -107,11 +107,11 @@ func (c *viewChoices) viewTitle(r *runview.Run) string {
 	if c.mainView == panelView {
 		return c.panelTitle(r)
 	}
-	return cmp.Or(c.mainView.title, pictureTitles[picture.Choose(c.prefersGrid(r), r.Time.Cursor())])
+	return cmp.Or(c.mainView.title, pictureTitles[picture.Choose(c.prefersGrid(r), r.Timeline.Cursor())])
 }
 
 func (c *viewChoices) panelTitle(r *runview.Run) string {
-	return narrate.Capital(r.View.World.System().Panels()[c.panel].Title)
+	return narrate.Capitalize(r.View.World.System().Panels()[c.panel].Title)
 }
 
 // cycleViews goes to the next (by = 1) or the previous (by = -1) of the network, the history, the sequence diagram and

@@ -37,7 +37,7 @@ func (s *Screen) namesEndings() bool {
 // nameCurrentEnding returns the name of the ending at the cursor, or "" if the screen shows none.
 func (s *Screen) nameCurrentEnding() string {
 	r := s.run
-	if !s.namesEndings() || r.IsInWhatIf() || (r.History.IsLineOpen() && len(r.Time.Branches()) == 1) {
+	if !s.namesEndings() || r.IsInWhatIf() || (r.History.IsLineOpen() && len(r.Timeline.Branches()) == 1) {
 		return ""
 	}
 
@@ -45,10 +45,10 @@ func (s *Screen) nameCurrentEnding() string {
 	if s.scheduled != nil {
 		tour = s.scheduled.Tour
 	}
-	if tour.Has(r.Time.Cursor()) && !r.History.IsLineOpen() {
-		return tour.NameEnding(r.Time.Cursor())
+	if tour.Has(r.Timeline.Cursor()) && !r.History.IsLineOpen() {
+		return tour.NameEnding(r.Timeline.Cursor())
 	}
-	return rundoc.NameEnding(listEndings(r), r.Time.Cursor())
+	return rundoc.NameEnding(listEndings(r), r.Timeline.Cursor())
 }
 
 // switchBranch goes to the next or the previous ending. In a lecture, it passes over the what-ifs.
@@ -73,7 +73,7 @@ func (c *clicker) findBothEndings() (both [2]pace.Ending, own int) {
 		return both, -1
 	}
 
-	return both, slices.IndexFunc(both[:], func(e pace.Ending) bool { return e.Last == r.Time.Cursor() })
+	return both, slices.IndexFunc(both[:], func(e pace.Ending) bool { return e.Last == r.Timeline.Cursor() })
 }
 
 // showBothEndings closes a lecture with its two endings side by side. The cursor must be at one of them.
@@ -89,15 +89,15 @@ func (s *Screen) showBothEndings() tea.Cmd {
 		return s.Notify(narrate.Clean(err.Error()))
 	}
 	return s.afterWalk("Comparing", func(p *timeline.Point) { other.Pairs.At(p) }, func() {
-		s.showComparison(compare.NewEndings(s, other, sides), other.Words)
+		s.showComparison(compare.NewEndings(s, other, sides), other.Selector)
 		s.Notify("")
 	})
 }
 
 // openOtherEnding returns the one of two endings that the cursor is not at.
-func (s *Screen) openOtherEnding(both [2]compare.Ending) (*session.Second, error) {
+func (s *Screen) openOtherEnding(both [2]compare.Ending) (*session.SecondRun, error) {
 	other := both[0]
-	if other.Last == s.run.Time.Cursor().ID() {
+	if other.Last == s.run.Timeline.Cursor().ID() {
 		other = both[1]
 	}
 	s.run.RevealRecording()

@@ -35,7 +35,7 @@ func (c *commands) findMatch(direction int) tea.Cmd {
 // and in a quiz.
 func (c *commands) newTextSearch(direction int) *textSearch {
 	r := c.run
-	search := &textSearch{run: r.Session, played: r.Time.Line(), startStep: r.Time.Cursor().Step, direction: direction}
+	search := &textSearch{run: r.Session, played: r.Timeline.Line(), startStep: r.Timeline.Cursor().Step, direction: direction}
 
 	isEditing := c.plan.layers.readOnly
 	maySkipAhead := !isEditing && !c.config.Follower.HasStarted() && !r.Lesson.Quizzing
@@ -133,7 +133,7 @@ func (s *scriptSearch) check(stop rundoc.Stop) (isMatch, mustStop bool) {
 
 	for _, ev := range stop.After {
 		e := ev.Entry
-		if s.isStudentsTurn(e) && (isNew || stop.At == s.run.Furthest()) {
+		if s.isStudentsTurn(e) && (isNew || stop.At == s.run.LastRevealedPoint()) {
 			return false, true
 		}
 		isShown := recfile.IsText(*e) || e.Kind == script.Evidence || e.Kind == script.Mark
@@ -164,7 +164,7 @@ func (s *scriptSearch) isStudentsTurn(e *script.Entry) bool {
 func showsQuery(r *session.Session, p *timeline.Point) bool {
 	if m := r.Moments.At(p); m != nil && m.Step == p.Step {
 		isOwn := !r.IsScripted(p)
-		if containsQuery(r, m.Headline+" "+m.Reason) || (isOwn && containsQuery(r, m.ForInjector().Headline)) {
+		if containsQuery(r, m.Headline+" "+m.Reason) || (isOwn && containsQuery(r, m.AsOwnFault().Headline)) {
 			return true
 		}
 	}

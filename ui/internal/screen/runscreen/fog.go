@@ -33,7 +33,7 @@ func (s *Screen) compareIndistinguishable() tea.Cmd {
 	if err != nil {
 		return s.Notify(err.Error())
 	}
-	s.showComparison(compare.NewIndistinguishable(s, second, node, description), second.Words)
+	s.showComparison(compare.NewIndistinguishable(s, second, node, description), second.Selector)
 	s.run.View.Node = node
 	return s.Notify(fmt.Sprintf(msgIndistinguishable, node))
 }
@@ -49,7 +49,7 @@ func (c *viewChoices) showsLocalView() bool {
 func (p *plan) visibleView(r *runview.Run) *pane.View {
 	v := p.view
 	if p.local {
-		v.Fog, v.Rows = &pane.Fog{Node: v.Node, Sight: r.SightAt(v.Point)}, nil
+		v.LocalView, v.Rows = &pane.LocalView{Node: v.Node, Sight: r.SightAt(v.Point)}, nil
 	}
 	return &v
 }

@@ -77,7 +77,7 @@ func (p *plan) describeSelectedLine(r *runview.Run) (text, extras []widget.Parag
 
 // describeSwitching returns a few words on what a switch would change in the run so far, and sentences with more.
 func describeSwitching(r *runview.Run, note *algorithm.Note) (effect string, more []widget.Paragraph) {
-	if step := r.Time.Cursor().Step; step > 0 && step <= maxFlippedSteps {
+	if step := r.Timeline.Cursor().Step; step > 0 && step <= maxFlippedSteps {
 		flipped := r.FlipAtCursor(note.Switch.ID)
 		switch flipped.At {
 		case 0:
@@ -122,7 +122,7 @@ func describeWholeStep(v *pane.View) []widget.Paragraph {
 // describeLineAloud returns the selected line and its note for a screen reader.
 func (p *plan) describeLineAloud(r *runview.Run) string {
 	text, _ := p.describeSelectedLine(r)
-	sentences := []string{p.algorithmPage(r).QuoteStop(p.line)}
+	sentences := []string{p.algorithmPage(r).DescribeStop(p.line)}
 	for _, paragraph := range text {
 		sentences = append(sentences, strings.Fields(widget.AsSentence(paragraph.Text))...)
 	}

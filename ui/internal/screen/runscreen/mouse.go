@@ -54,7 +54,7 @@ func interpretClick(p *plan, r *runview.Run, at tea.Mouse, target canvas.Target,
 		return clickLine
 	case pane.PointTarget:
 		return seekPoint
-	case moments.Ahead:
+	case moments.FutureStepTarget:
 		return seekScript
 	case pane.AnswerTarget:
 		return answerQuestion
@@ -121,7 +121,7 @@ func (s *Screen) Click(at tea.Mouse, target canvas.Target) tea.Cmd {
 		return s.jumpTo(target.(pane.PointTarget).Point)
 	case seekScript:
 		s.dragTimeline(at.Y)
-		return s.seekAhead(int(target.(moments.Ahead)))
+		return s.seekAhead(int(target.(moments.FutureStepTarget)))
 	case openMenu:
 		return s.openMenu(at, target)
 	case answerQuestion:
@@ -139,7 +139,7 @@ func (s *Screen) Click(at tea.Mouse, target canvas.Target) tea.Cmd {
 }
 
 func (s *shared) jumpTo(p *timeline.Point) tea.Cmd {
-	if !p.On(s.run.Time.Line()) {
+	if !p.On(s.run.Timeline.Line()) {
 		s.run.GoToBranch(p.Branch)
 	}
 	return s.seekStep(p.Step)
@@ -149,7 +149,7 @@ func (s *shared) jumpTo(p *timeline.Point) tea.Cmd {
 func (s *Screen) Scroll(at tea.Mouse, by int) {
 	switch under := s.plan.paneAt(at.X, at.Y); {
 	case s.plan.Timeline.Contains(at.X, at.Y), under == recentStepsPane:
-		s.seekAhead(s.withinReach(s.run.Time.Cursor().Step + by))
+		s.seekAhead(s.withinReach(s.run.Timeline.Cursor().Step + by))
 	case under == algorithmView, under == lineNotePane:
 		s.moveSelectedLine(by)
 	case under == nodePane, s.plan.local:
@@ -182,16 +182,16 @@ func (s *Screen) dragBorder(direction layout.Offsets, from tea.Mouse) {
 func (s *shared) dragNode(node engine.NodeID) {
 	over := node
 	s.startDrag(func(at tea.Mouse) {
-		t, ok := s.host.Canvas().At(at.X, at.Y).(pane.NodeTarget) // the cards of the network stay in place
+		t, ok := s.host.Canvas().TargetAt(at.X, at.Y).(pane.NodeTarget) // the cards of the network stay in place
 		if !ok || engine.NodeID(t) == over {
 			return
 		}
 		over = engine.NodeID(t)
-		if over == node || !s.run.View.Arrange(node, over) {
+		if over == node || !s.run.View.MoveHost(node, over) {
 			return
 		}
 		s.host.SetStatus(fmt.Sprintf(msgNodeMoved, node))
-		s.run.View.Cache.Changed()
+		s.run.View.Cache.Invalidate()
 		s.host.Redraw() // so that the click targets match the new order
 	})
 }
@@ -200,10 +200,10 @@ func (s *shared) dragNode(node engine.NodeID) {
 func (s *shared) dragTimeline(y int) {
 	s.startDrag(func(at tea.Mouse) {
 		for _, dx := range [...]int{0, 1, -1, 2, -2} {
-			switch t := s.host.Canvas().At(at.X+dx, y).(type) {
+			switch t := s.host.Canvas().TargetAt(at.X+dx, y).(type) {
 			case pane.PointTarget:
 				s.jumpTo(t.Point)
-			case moments.Ahead:
+			case moments.FutureStepTarget:
 				s.seekAhead(int(t))
 			default:
 				continue
@@ -224,8 +224,8 @@ func resolveTarget(v *pane.View, target canvas.Target) canvas.Target {
 	case t.Host != "":
 		return pane.NodeTarget(v.World.System().NodesOn(t.Host)[0])
 	}
-	isClicked := func(row session.Row) bool {
-		return row.Choice == t.Choice || (row.Prompt && row.Choice.From == t.Choice.From && row.Choice.Kind == t.Choice.Kind)
+	isClicked := func(row session.NextStep) bool {
+		return row.Choice == t.Choice || (row.NeedsArguments && row.Choice.From == t.Choice.From && row.Choice.Kind == t.Choice.Kind)
 	}
 	if i := slices.IndexFunc(v.Rows, isClicked); i >= 0 {
 		return pane.RowTarget(i)

@@ -63,7 +63,7 @@ func drawOperations(c *canvas.Canvas, v *pane.View) {
 			steps = fmt.Sprintf("%d–", iv.from)
 		}
 		bar := fmt.Sprintf("%-9s%s%s", steps, strings.Repeat(" ", from), strings.Repeat("━", 1+to-from))
-		for _, text := range textwidth.Wrap(narrate.Outcome(at.World.Protocol(), outlook.AsOnCard(at.World, iv.op)), w-textX) {
+		for _, text := range textwidth.Wrap(narrate.Outcome(at.World.Protocol(), outlook.WithCardResponse(at.World, iv.op)), w-textX) {
 			lines = append(lines, bar+strings.Repeat(" ", textX-textwidth.Cells(bar))+text)
 			bar = ""
 		}

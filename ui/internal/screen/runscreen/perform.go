@@ -45,7 +45,7 @@ func (s *Screen) perform(action intervene.Action) tea.Cmd {
 		return s.keepPlaying(takeStep(s.run, engine.Choice(a)))
 	case intervene.Delay:
 		if err := s.run.Delay(engine.Choice(a)); err != nil {
-			return s.keepPlaying(narrate.Capital(err.Error()) + ".")
+			return s.keepPlaying(narrate.Capitalize(err.Error()) + ".")
 		}
 		s.run.View.Page = 0 // the text now describes the delay
 		return s.keepPlaying("")

@@ -57,8 +57,8 @@ func afterFaults(lines string) change {
 			if err != nil {
 				t.Fatal(err)
 			}
-			before := in.run.Time.Cursor()
-			if refusal := in.run.Inject(c); in.run.Time.Cursor() == before {
+			before := in.run.Timeline.Cursor()
+			if refusal := in.run.Inject(c); in.run.Timeline.Cursor() == before {
 				t.Fatalf("%s: %s", line, refusal)
 			}
 		}

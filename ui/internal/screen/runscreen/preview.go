@@ -64,7 +64,7 @@ func (e *editor) measure(to screen.Updater) tea.Cmd {
 		return nil
 	}
 	p.nameInCopy = nameOf
-	start := e.run.Time.Start().State()
+	start := e.run.Timeline.Start().State()
 	return screen.Background(to, func() measuredMsg { return measuredMsg{p, measureExport(rundoc.Open(snapshot, start))} })
 }
 
@@ -73,7 +73,7 @@ func measureExport(d *rundoc.Doc) measurement {
 		return measurement{err: err}
 	}
 
-	schedule := pace.NewSchedule(d.Tour(rundoc.View{SkipFalseStarts: !d.Head().NoPauses})).Introduced()
+	schedule := pace.NewSchedule(d.Tour(rundoc.View{SkipFalseStarts: !d.Head().NoPauses})).WithIntroduction()
 	schedule.Steps()
 	gif, _, err := story.Animate(schedule, true)
 	if err != nil {
@@ -114,7 +114,7 @@ func (e *editor) togglePreview() tea.Cmd {
 // playPreview plays the preview from the cursor. It starts from the beginning instead if the cursor is at the last
 // exported step, or outside the exported range.
 func (e *editor) playPreview(player *pace.Player) {
-	isCursorInExport := player.FindCursor() // also moves the player there
+	isCursorInExport := player.MoveToCursor() // also moves the player there
 	hasNextStep := isCursorInExport && player.Schedule.Step(player.Position().Step+1) != nil
 	if !hasNextStep {
 		player.Rewind()
@@ -128,8 +128,8 @@ func (e *editor) playPreview(player *pace.Player) {
 // reopenQuestions forgets the answers that the preview has revealed.
 func (e *editor) reopenQuestions() {
 	clear(e.run.Lesson.Answers)
-	clear(e.run.Lesson.Passed)
-	e.run.Turn++
+	clear(e.run.Lesson.Skipped)
+	e.run.ViewVersion++
 }
 
 func (e *editor) previewFooterText() string {
@@ -147,8 +147,8 @@ func (e *editor) describeEdit() string {
 	switch {
 	case p == nil:
 	case p.err != nil:
-		return narrate.Capital(narrate.Clean(p.err.Error())) + "."
-	case p.player != nil && p.player.FindCursor():
+		return narrate.Capitalize(narrate.Clean(p.err.Error())) + "."
+	case p.player != nil && p.player.MoveToCursor():
 		length = fmt.Sprintf("%.1f of %.1f s", p.schedule.TimeAt(p.player.Position()).Seconds(), p.schedule.Length().Seconds())
 	case p.player != nil:
 		length = fmt.Sprintf("%.1f s · outside", p.schedule.Length().Seconds())
@@ -173,7 +173,7 @@ func (e *editor) describeTrim() string {
 	begin, end := e.run.Journal.Trim()
 	switch through := e.run.History.Doc().Trim().Through; {
 	case begin > 0 || end > 0:
-		return fmt.Sprintf("steps %d–%d", begin, cmp.Or(end, len(e.run.Time.Line())-1))
+		return fmt.Sprintf("steps %d–%d", begin, cmp.Or(end, len(e.run.Timeline.Line())-1))
 	case through != nil:
 		return "trim on branch " + through.Branch.Name
 	}

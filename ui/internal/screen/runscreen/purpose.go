@@ -18,13 +18,13 @@ func (ch *challenges) isListed() bool {
 
 // findSystem returns the real system whose labels and protocol the run uses, or nil.
 func (ch *challenges) findSystem() *playbook.System {
-	return playbook.SystemOf(ch.run.Time.Start().World.System())
+	return playbook.SystemOf(ch.run.Timeline.Start().World.System())
 }
 
 // describePurpose returns a sentence on what a listed cluster is for, or "". That of a real system is about its
 // automatic clients, so it holds only while they run as the list sets them up.
 func (ch *challenges) describePurpose() string {
-	sys := ch.run.Time.Start().World.System()
+	sys := ch.run.Timeline.Start().World.System()
 	purpose := playbook.FindListing(sys.Protocol().Name).Purpose()
 	if system := ch.findSystem(); system != nil && ch.run.Sim.Clients && system.HasOwnSetup(sys.Config()) {
 		purpose = system.About
@@ -33,7 +33,7 @@ func (ch *challenges) describePurpose() string {
 	if purpose == "" || !ch.run.Unscripted {
 		return ""
 	}
-	return narrate.Capital(purpose) + "."
+	return narrate.Capitalize(purpose) + "."
 }
 
 // listScenarios returns commands that open the first scenarios of a listed cluster: those of its real system, or else

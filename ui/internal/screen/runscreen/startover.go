@@ -30,7 +30,7 @@ func (s *Screen) restart() tea.Cmd {
 	r := s.run
 
 	// A new cluster would lose the steps that the user has annotated, so the first press only rewinds.
-	if r.Unscripted && r.HasUnsavedEdits() && r.Time.Cursor().Step > 0 {
+	if r.Unscripted && r.HasUnsavedEdits() && r.Timeline.Cursor().Step > 0 {
 		r.Seek(0)
 		return s.Notify(msgRewoundWithEdits)
 	}

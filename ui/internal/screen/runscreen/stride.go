@@ -17,7 +17,7 @@ import (
 // beginStride starts the motion to the next stop. It cuts to the stop if nothing is to move, or to be seen too early.
 func (c *clicker) beginStride(stride *pace.Stride) tea.Cmd {
 	c.clearStatusAndPause()
-	c.run.Pace.Release()
+	c.run.Pace.EndHold()
 	if !c.config.Env.Motion || c.presenter.covering || c.view.mode != nil {
 		c.endStride(stride.Finish())
 		return nil

@@ -36,18 +36,18 @@ func (s *Screen) showsRecording() bool {
 // noteViewer tells the run whether it has a viewer. A user who has come to continue a run becomes one by going back.
 func (s *Screen) noteViewer() {
 	r := s.run
-	if r.ContinuedAt != nil && r.Time.Cursor().Step < r.ContinuedAt.Step {
+	if r.ContinuedAt != nil && r.Timeline.Cursor().Step < r.ContinuedAt.Step {
 		r.ContinuedAt = nil
 	}
 
-	r.Viewed = r.ContinuedAt == nil && s.showsRecording()
-	r.Replay = r.Replay || r.Viewed
+	r.IsViewingRecording = r.ContinuedAt == nil && s.showsRecording()
+	r.Replay = r.Replay || r.IsViewingRecording
 
 	// The step keys follow the same tour as the clicker or the player.
 	switch {
 	case s.clicker.hasAudience() && !s.config.isFilmed:
 		r.History.View = rundoc.Lecture
-	case r.Viewed:
+	case r.IsViewingRecording:
 		r.History.View = rundoc.Replay
 	default:
 		r.History.View = rundoc.View{Untrimmed: true, SkipOwn: true}
@@ -57,13 +57,13 @@ func (s *Screen) noteViewer() {
 // isOnRecording reports whether a viewer is on a recorded step, and has not left the recording there.
 func (s *shared) isOnRecording() bool {
 	r := s.run
-	return r.Viewed && r.IsOnScriptedCourse()
+	return r.IsViewingRecording && r.IsOnScriptedCourse()
 }
 
 // introduceRecording says what the author has done, if a viewer is paused at the start of a recording.
 func (s *shared) introduceRecording() {
 	r := s.run
-	if begin, _ := r.Journal.Trim(); s.playing || r.Time.Cursor().Step != begin || !s.isOnRecording() {
+	if begin, _ := r.Journal.Trim(); s.playing || r.Timeline.Cursor().Step != begin || !s.isOnRecording() {
 		return
 	}
 	if player := s.findScriptPlayer(); player != nil {
@@ -76,11 +76,11 @@ func (s *shared) introduceRecording() {
 func (s *shared) reachableSteps() (first, last int) {
 	r := s.run
 	first, last = 0, math.MaxInt
-	if !r.Viewed {
+	if !r.IsViewingRecording {
 		return first, last
 	}
 
-	at := r.Time.Cursor().Step
+	at := r.Timeline.Cursor().Step
 	begin, end := r.Journal.Trim()
 	if at >= begin {
 		first = begin
@@ -101,12 +101,12 @@ func (s *shared) withinReach(step int) int {
 func (s *shared) moveBack(move func() (status string)) (status string) {
 	r := s.run
 	first, _ := s.reachableSteps()
-	if first > 0 && r.Time.Cursor().Step == first {
+	if first > 0 && r.Timeline.Cursor().Step == first {
 		return msgRecordingStarts
 	}
 
 	status = move()
-	if r.Time.Cursor().Step < first {
+	if r.Timeline.Cursor().Step < first {
 		r.Seek(first)
 		return msgRecordingStarts
 	}
@@ -129,7 +129,7 @@ func (s *Screen) stopAtEnd() tea.Cmd {
 // hideNoticeOfEnd removes the message that a recording ends, if the line of advice can say so. That line also knows
 // whether a page or a question comes first.
 func (s *Screen) hideNoticeOfEnd() {
-	hasAdvice := s.plan.isStandard() && s.mode == nil && (s.run.Viewed || s.currentClosing() != nil)
+	hasAdvice := s.plan.isStandard() && s.mode == nil && (s.run.IsViewingRecording || s.currentClosing() != nil)
 	if hasAdvice && s.host.Status() == action.MsgRecordingOver {
 		s.host.SetStatus("")
 	}
@@ -156,7 +156,7 @@ func (s *Screen) pageThroughRecording(by int) tea.Cmd {
 		return s.Notify("")
 	}
 
-	r, at := s.run, s.run.Time.Cursor().Step
+	r, at := s.run, s.run.Timeline.Cursor().Step
 	switch begin, end := r.Journal.Trim(); {
 	case at < begin:
 		return s.seekAhead(begin)
@@ -189,6 +189,6 @@ func (s *Screen) pageThroughRecording(by int) tea.Cmd {
 			s.Play()
 		}
 	}
-	progress := func() string { return fmt.Sprintf(msgSkipping, s.run.Time.Cursor().Step) }
+	progress := func() string { return fmt.Sprintf(msgSkipping, s.run.Timeline.Cursor().Step) }
 	return s.startTask(task{advance: advance, progress: progress, finish: finish})
 }

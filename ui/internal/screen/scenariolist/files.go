@@ -26,7 +26,7 @@ const (
 
 // savedItems returns the files that the user has saved.
 func savedItems() (items []item) {
-	for _, path := range document.Saved() {
+	for _, path := range document.ListSaved() {
 		if info, err := os.Stat(path); err == nil {
 			name := narrate.Clean(strings.TrimSuffix(filepath.Base(path), document.Extension))
 			it := recordingItem(userdata.Recording{Path: path, Name: name, Begun: info.ModTime()}, true)

@@ -81,7 +81,7 @@ func (p *preview) play(keyStep int) picture {
 	}
 
 	if history.Exists(w.System()) {
-		pic.history = history.Of(history.View{At: pic.at, Terse: true, Narrated: true, Asks: pic.precedesQuestion})
+		pic.history = history.Of(history.View{At: pic.at, Terse: true, Narrated: true, HasOpenQuestion: pic.precedesQuestion})
 	}
 	return pic
 }
@@ -129,7 +129,7 @@ func (p *picture) draw(c *canvas.Canvas) bool {
 	y := 0
 	clusterFits := clusterRows >= minRows
 	if clusterFits {
-		view := &network.View{View: diagram.View{World: state, Quiet: true, Covers: p.precedesQuestion}}
+		view := &network.View{View: diagram.View{World: state, HidesMessages: true, HidesGlobalFacts: p.precedesQuestion}}
 		terminal.Draw(c.In(canvas.Rect{W: w, H: clusterRows}), terminal.Layout(c, net, *view, w, clusterRows))
 		y = clusterRows + gap
 	}

@@ -43,7 +43,7 @@ func (s *Screen) setFilter(filter string) {
 	if s.hasCatalog() && len(s.filter) > 1 { // the first letter of "what" does not ask about W
 		s.definitions = terms.Define(s.filter, nil)
 		if rule, ok := catalog.FindRule(s.filter); ok && s.definitions == nil {
-			s.definitions = []terms.Definition{{Term: rule.ID, Meaning: narrate.Meaning{Says: rule.Description}}}
+			s.definitions = []terms.Definition{{Term: rule.ID, Meaning: narrate.Meaning{Text: rule.Description}}}
 		}
 	}
 

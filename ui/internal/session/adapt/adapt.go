@@ -16,7 +16,7 @@ func Scenario(original, changed *script.Script, protocols script.Registry) *scri
 	}
 
 	var variants []*script.Script
-	for range session.Inquiry.BranchEnds {
+	for range session.Inquiry.VisitBranchEnds {
 		v, err := session.Inquiry.VariantUnder(changed.Head.Config, protocols)
 		if err != nil {
 			return changed

@@ -90,7 +90,7 @@ func expectResumes(t *testing.T, name string, s *script.Script) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	sess.Journal.StartAs(s.Head, nil)
+	sess.Journal.StartWithHeader(s.Head, nil)
 	sess.Begin()
 	sess.FollowScript()
 
@@ -111,8 +111,8 @@ func summarizeEndings(t *testing.T, s *script.Script) (results, lastNotes []stri
 		t.Fatal(err)
 	}
 
-	for range sess.Inquiry.BranchEnds {
-		end, note := sess.Time.Cursor(), ""
+	for range sess.Inquiry.VisitBranchEnds {
+		end, note := sess.Timeline.Cursor(), ""
 		var found []string
 		for _, kind := range []string{"chosen", "learnt"} {
 			for f := range end.State().Facts().Of(kind) {

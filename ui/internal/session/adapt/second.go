@@ -9,24 +9,24 @@ import (
 
 // FinishRequests gives the second run of a comparison steps of its own, if it repeats a built-in scenario under other
 // settings and would leave requests open that those steps finish. It returns their timeline, or else nil.
-func FinishRequests(first *session.Session, second *session.Second, protocols script.Registry) *timeline.Timeline {
+func FinishRequests(first *session.Session, second *session.SecondRun, protocols script.Registry) *timeline.Timeline {
 	scenario := first.Script
-	changed, _, err := scenario.Under(second.Words, protocols)
-	if err != nil || second.Run != nil || !scenario.BuiltIn {
+	changed, _, err := scenario.Under(second.Selector, protocols)
+	if err != nil || second.Points != nil || !scenario.BuiltIn {
 		return nil
 	}
 
-	secondStart := second.Pairs.At(first.Time.Start()).Right.State()
-	own := playWhole(scenario, first.Time.Start().State()).Cursor()
+	secondStart := second.Pairs.At(first.Timeline.Start()).Right.State()
+	own := playWhole(scenario, first.Timeline.Start().State()).Cursor()
 	other := playWhole(Scenario(scenario, changed, protocols), secondStart)
 	mirrored := timeline.Shadow(own.Line()[0], secondStart).At(own).Right
 	if countFinished(other.Cursor()) <= countFinished(mirrored) {
 		return nil
 	}
 
-	second.Title = "same requests, " + second.Words
-	second.Mine, second.Run = own.Line(), other.Line()
-	second.Moments = timeline.Moments(second.Mine, second.Run)
+	second.Title = "same requests, " + second.Selector
+	second.FirstRun, second.Points = own.Line(), other.Line()
+	second.Moments = timeline.Moments(second.FirstRun, second.Points)
 	return other
 }
 

@@ -36,7 +36,7 @@ func TestAdviceCanBeFollowedAndKeepsTheMeaning(t *testing.T) {
 
 	advised, rounds := 0, testenv.Pick(3, 40)
 	for _, s := range slices.Repeat(sentences, rounds) {
-		state, entrance := pick(strings.Fields(s.states)), command.Entrance(random.IntN(2))
+		state, entrance := pick(strings.Fields(s.states)), command.Prompt(random.IntN(2))
 		line := alternatives.ReplaceAllStringFunc(s.line, func(group string) string { return pick(strings.Split(strings.Trim(group, "[]"), "|")) })
 
 		result, reading := enter(openState(t, state), line, entrance)

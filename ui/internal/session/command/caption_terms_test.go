@@ -44,7 +44,7 @@ func TestTermsOfTheCaptionsAreDefined(t *testing.T) {
 				t.Errorf("got no caption of %s with %q, want only terms that occur", c.protocol, term)
 			}
 
-			got := command.Read("what is "+term, s, command.Screen)
+			got := command.Parse("what is "+term, s, command.Screen)
 			if !strings.Contains(strings.ToLower(strings.Join(got.Definitions, " ")), want) {
 				t.Errorf("what is %s, in %s: got %+v, want a definition with %q", term, c.protocol, got, want)
 			}

@@ -31,7 +31,7 @@ func (c *ClientSwitch) NoteUndo(s *session.Session) (switchesOn bool) {
 	if c.offAt == nil || isInChallenge || len(s.Queued()) > 0 {
 		return false
 	}
-	for p := s.Time.Cursor(); p.Step > c.offAt.Step; p = p.Parent {
+	for p := s.Timeline.Cursor(); p.Step > c.offAt.Step; p = p.Parent {
 		if s.Moments.IsOwnRequest(p) {
 			return false
 		}
@@ -50,6 +50,6 @@ func (c *ClientSwitch) NoteSetting() { c.offAt = nil }
 func (c *ClientSwitch) Inherit(s *session.Session, old ClientSwitch) {
 	s.Sim.Clients, c.hasRequest = false, true
 	if old.offAt != nil {
-		c.offAt = s.Time.Cursor()
+		c.offAt = s.Timeline.Cursor()
 	}
 }

@@ -23,7 +23,7 @@ func (r reader) completesLines() bool {
 }
 
 // completeReading returns the reading of a typed line, with what the line leaves out.
-func (r reader) completeReading(typed string, reading Reading) Reading {
+func (r reader) completeReading(typed string, reading ParsedLine) ParsedLine {
 	line := cmp.Or(r.completePartition(reading.Line), r.redirectCall(reading.Line))
 	if line == "" {
 		return reading

@@ -27,7 +27,7 @@ func TestOnlyTheScreenCompletesLines(t *testing.T) {
 		{"raft", "forward=true", []string{"fire S2 election", `until leader() == "S2"`, "until flight() == 0"}, "call c1 read", "call c1 read"},
 		{"zab", "", []string{"crash p1"}, "call c1 read", "call c1 read via p2"},
 	} {
-		s, err := session.Play(c.protocol, c.settings, 1, presets.Protocols())
+		s, err := session.OpenFreePlay(c.protocol, c.settings, 1, presets.Protocols())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -39,8 +39,8 @@ func TestOnlyTheScreenCompletesLines(t *testing.T) {
 			}
 		}
 
-		for _, entrance := range []command.Entrance{command.Screen, command.Plain} {
-			if got := command.Read(c.typed, s, entrance); got.Line != c.want {
+		for _, entrance := range []command.Prompt{command.Screen, command.Plain} {
+			if got := command.Parse(c.typed, s, entrance); got.Line != c.want {
 				t.Errorf("%s in %s, entrance %d: got %+v, want %s", c.typed, c.protocol, entrance, got, c.want)
 			}
 		}

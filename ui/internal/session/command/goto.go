@@ -14,10 +14,10 @@ const (
 	msgLessonNotPlayed = "The lesson has only been played up to step %d."
 )
 
-// ApproachStep does a small part of the command "goto": it moves the cursor towards a step of the current branch. The caller
+// StepTowards does a small part of the command "goto": it moves the cursor towards a step of the current branch. The caller
 // repeats it until it is done. msg then says why the cursor has stopped short, or is the script's notice, or "".
-func ApproachStep(s *session.Session, step int) (msg string, done bool) {
-	at := s.Time.Cursor()
+func StepTowards(s *session.Session, step int) (msg string, done bool) {
+	at := s.Timeline.Cursor()
 	if step <= at.Step {
 		s.Seek(step)
 		return s.Journal.Notice(), true
@@ -30,7 +30,7 @@ func ApproachStep(s *session.Session, step int) (msg string, done bool) {
 	}
 
 	switch {
-	case s.Time.Next() != nil:
+	case s.Timeline.Next() != nil:
 		s.Seek(step)
 	case s.Script.Head.Lesson.ID != "":
 		return fmt.Sprintf(msgLessonNotPlayed, at.Step), true
@@ -48,7 +48,7 @@ func ApproachStep(s *session.Session, step int) (msg string, done bool) {
 		}
 	}
 
-	if msg == "" && s.Time.Cursor() == at {
+	if msg == "" && s.Timeline.Cursor() == at {
 		msg = fmt.Sprintf(msgBranchEnds, step, at.Step)
 	}
 	return msg, msg != ""

@@ -15,23 +15,23 @@ var labelledStep = regexp.MustCompile(`^(` + messageVerbs + `) +(\S+>\S+) +(\S.*
 
 // readLabel reads a line that names a message by the words of its label, and reports whether any message has them.
 // The session itself knows the name of a kind.
-func (r reader) readLabel(typed string) (reading Reading, ok bool) {
+func (r reader) readLabel(typed string) (reading ParsedLine, ok bool) {
 	match := labelledStep.FindStringSubmatch(strings.ToLower(strings.TrimSpace(typed)))
 	if match == nil || !strings.Contains(match[3]+match[4], " ") {
-		return Reading{}, false
+		return ParsedLine{}, false
 	}
 
 	var lines []string
 	for _, m := range r.world.Flight() {
 		link := outlook.Name(r.sys, m.From) + ">" + outlook.Name(r.sys, m.To)
-		label := strings.Fields(strings.ToLower(narrate.OnScreenIn(r.world, outlook.LabelMessage(r.sys, m.Message))))
+		label := strings.Fields(strings.ToLower(narrate.WithDisplayNamesIn(r.world, outlook.LabelMessage(r.sys, m.Message))))
 		isMissing := func(word string) bool { return !slices.Contains(label, word) }
 		if strings.EqualFold(link, match[2]) && !slices.ContainsFunc(strings.Fields(match[3]), isMissing) {
 			lines = appendNew(lines, strings.TrimSpace(strings.Join([]string{match[1], link, m.Kind, m.Key}, " ")))
 		}
 	}
 	if len(lines) == 1 {
-		return Reading{Line: lines[0]}, true
+		return ParsedLine{Line: lines[0]}, true
 	}
 	return r.suggest("several messages have that label", [][]string{lines})
 }

@@ -17,7 +17,7 @@ import (
 // This file looks a line that is no command up in the glossary, and picks the words to look up in the menu.
 
 // lookUp returns the reading of a line at a prompt, with its definitions or its queries for the menu.
-func (r reader) lookUp(typed string, reading Reading) Reading {
+func (r reader) lookUp(typed string, reading ParsedLine) ParsedLine {
 	word := firstWord(typed)
 	isFileLine := slices.Contains(fileWords, word) && word != "you" && firstWord(reading.Line) == word // "you" may precede a step
 	if isFileLine {
@@ -28,7 +28,7 @@ func (r reader) lookUp(typed string, reading Reading) Reading {
 	isGuessedExpectation := firstWord(reading.Line) == "expect" && !r.startsLikeCommand(typed) // as for "what is chosen"
 	if (isUnknown || isGuessedExpectation) && mayAskAboutTerm(typed) {
 		if definitions := terms.Define(typed, r.sys.Protocol()); definitions != nil {
-			return Reading{Definitions: prose.FormatEach(definitions, terms.Definition.String)}
+			return ParsedLine{Definitions: prose.FormatEach(definitions, terms.Definition.String)}
 		}
 		if term := r.findAskedTerm(typed); term != "" && isUnknown && reading.Suggestions == nil {
 			return r.defineOtherTerm(term)
@@ -36,13 +36,13 @@ func (r reader) lookUp(typed string, reading Reading) Reading {
 	}
 
 	if r.entrance == Screen && !reading.isAdvice && reading.Setting == "" && (isUnknown || reading.Suggestions == nil) {
-		reading.Queries = r.listQueries(typed, (isUnknown || r.isNearWord(word)) && reading.Suggestions == nil)
+		reading.MenuQueries = r.listQueries(typed, (isUnknown || r.isNearWord(word)) && reading.Suggestions == nil)
 	}
 	if action := pickers[strings.ToLower(strings.TrimSpace(typed))]; action != "" && r.entrance == Screen && reading.Problem != "" {
 		reading.Actions = []string{action}
 	}
 	if words := textsearch.Keywords(typed); reading.NamesKey && findCommand(word) != nil && len(words) > 1 {
-		reading.Queries = [][]string{words} // the advice for "next" does not fit "next fault"
+		reading.MenuQueries = [][]string{words} // the advice for "next" does not fit "next fault"
 	}
 	return reading
 }
@@ -77,13 +77,13 @@ func (r reader) findAskedTerm(line string) string {
 
 // defineOtherTerm answers a question about a term that has no entry of its own, with the invariant or the rule of that
 // name, and the entries whose name contains it. If there are none, it says that the glossary lacks the term.
-func (r reader) defineOtherTerm(term string) Reading {
+func (r reader) defineOtherTerm(term string) ParsedLine {
 	var definitions []string
 	key := textsearch.TermKey(term)
-	for _, m := range narrate.Stated(r.sys) {
+	for _, m := range narrate.SystemGlossary(r.sys) {
 		_, id, _ := strings.Cut(m.Kind, " ")
 		if key == textsearch.TermKey(m.Word) || key == textsearch.TermKey(id) {
-			definitions = append(definitions, m.Word+" ("+m.Kind+"): "+m.Says)
+			definitions = append(definitions, m.Word+" ("+m.Kind+"): "+m.Text)
 		}
 	}
 
@@ -91,11 +91,11 @@ func (r reader) defineOtherTerm(term string) Reading {
 	if definitions == nil && related == nil {
 		return r.refuseWithHelp("the glossary lacks " + quote(term))
 	}
-	return Reading{Definitions: append(definitions, prose.FormatEach(related, terms.Definition.String)...)}
+	return ParsedLine{Definitions: append(definitions, prose.FormatEach(related, terms.Definition.String)...)}
 }
 
 // refuseFileLine returns the refusal of a line whose keyword means nothing at a prompt. "remove lunch" may be a request.
-func (r reader) refuseFileLine(typed string) Reading {
+func (r reader) refuseFileLine(typed string) ParsedLine {
 	if spec := r.findMeantOperation(typed); spec != nil && !slices.ContainsFunc(strings.Fields(typed), r.namesNode) {
 		return r.refuseArguments(typed, spec)
 	}
@@ -163,7 +163,7 @@ func (r reader) isKindOfNode(words []string) bool {
 	return slices.Contains([]string{"node", "server", "host", "machine"}, kind) || r.listHosts(kind) != nil
 }
 
-// listQueries returns the queries for a line; see Reading.Queries. The first has all its words, with "node" for the name
+// listQueries returns the queries for a line; see ParsedLine.MenuQueries. The first has all its words, with "node" for the name
 // of one. If isLoose is set, others follow; see listLooseQueries.
 func (r reader) listQueries(typed string, isLoose bool) [][]string {
 	var words []string

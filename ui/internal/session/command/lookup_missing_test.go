@@ -34,7 +34,7 @@ func TestQuestionAboutAMissingTermSaysSo(t *testing.T) {
 		{"P1", "what is A1 doing", "refused questions are not understood"},
 		{"P1", "what are ballots and zebras", "refused questions are not understood"},
 	} {
-		for _, e := range []command.Entrance{command.Screen, command.Plain} {
+		for _, e := range []command.Prompt{command.Screen, command.Plain} {
 			if got, _ := enter(openState(t, c[0]), c[1], e); !strings.HasPrefix(got, c[2]) {
 				t.Errorf("%s in entrance %d: got %q, want %q", c[1], e, got, c[2])
 			}

@@ -13,8 +13,8 @@ import (
 func TestQuestionAboutATermIsAnsweredAsInBrowse(t *testing.T) {
 	for _, state := range []string{"P1", "S1"} {
 		s := openState(t, state)
-		p := s.Time.Cursor().World.System().Protocol()
-		for _, m := range testenv.Sample(t, append(narrate.General(), narrate.Words(p, p)...), 50) {
+		p := s.Timeline.Cursor().World.System().Protocol()
+		for _, m := range testenv.Sample(t, append(narrate.GeneralGlossary(), narrate.ProtocolGlossary(p, p)...), 50) {
 			for _, question := range []string{"what is " + m.Word, "define " + m.Word} {
 				want := terms.Define(question, nil)
 				if m.Kind == "field" || len(want) != 1 {
@@ -41,7 +41,7 @@ func TestLineIsLookedUpOnlyIfItIsNoCommand(t *testing.T) {
 		{"S1", "remove lunch", "refused the form is delete KEY; write delete lunch"},
 		{"raft", "what is a term", "defines term: "},
 	} {
-		for _, e := range []command.Entrance{command.Screen, command.Plain} {
+		for _, e := range []command.Prompt{command.Screen, command.Plain} {
 			if got, _ := enter(openState(t, c[0]), c[1], e); !strings.HasPrefix(got, c[2]) {
 				t.Errorf("%s in entrance %d: got %q, want %q", c[1], e, got, c[2])
 			}

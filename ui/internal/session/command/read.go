@@ -18,11 +18,11 @@ import (
 	"synod/ui/internal/storage/recfile"
 )
 
-// Reading is what a typed line means. At most one of Word, Line, Setting, Definitions and Problem is set.
-type Reading struct {
-	Word     string // a command of the table, for the front end to handle
+// ParsedLine is what a typed line means. At most one of Command, Line, Setting, Definitions and Problem is set.
+type ParsedLine struct {
+	Command  string // a command of the table, for the front end to handle
 	Argument string // the rest of that line, which fits the command
-	Line     string // a line for session.Session.Say, which may still refuse it
+	Line     string // a line for session.Session.Execute, which may still refuse it
 	Picture  string // what a Line such as "show versions" asks to see: "network", "grid", the name of a history, or "algorithm RULE…"
 	Setting  string // overrides such as "r=1 w=1", which need a new run
 
@@ -34,16 +34,16 @@ type Reading struct {
 	Actions     []string // the actions whose keys Problem names, and which the prompt may offer
 	NamesKey    bool     // Problem tells the user to press a key, so the prompt should close
 
-	// Queries are lists of words under which the screen's menu may have what the line asks for. They apply if the line
+	// MenuQueries are lists of words under which the screen's menu may have what the line asks for. They apply if the line
 	// is refused, here or by the session.
-	Queries [][]string
+	MenuQueries [][]string
 
 	Echo string // tells the user how Line was read, if it differs from the typed line
 
 	isAdvice bool // Problem says how to do what the line asks, in words that Suggestions cannot replace
 }
 
-// Read returns what a typed line means at the cursor of a session. It changes nothing. The first rule that applies
+// Parse returns what a typed line means at the cursor of a session. It changes nothing. The first rule that applies
 // decides:
 //
 //  1. A near word, such as "health" or "wipe", is only suggested, and never respelled.
@@ -59,7 +59,7 @@ type Reading struct {
 // A partition of the servers also gets its clients, and a request a server that can serve it.
 //
 // An operation of the protocol is never a near word, and wins over a command that cannot take the line.
-func Read(typed string, s *session.Session, e Entrance) Reading {
+func Parse(typed string, s *session.Session, e Prompt) ParsedLine {
 	r := newReader(s, e)
 	reading := r.checkRequiredArgs(r.checkOperation(typed, r.read(typed)))
 	if e != Requests {
@@ -75,25 +75,25 @@ func Read(typed string, s *session.Session, e Entrance) Reading {
 }
 
 // isAboutRequest reports whether a line is a request, or a refused attempt at one.
-func (r reader) isAboutRequest(typed string, reading Reading) bool {
+func (r reader) isAboutRequest(typed string, reading ParsedLine) bool {
 	return isCall(reading.Line) || (reading.Problem != "" && r.findMeantOperation(typed) != nil)
 }
 
 // checkStaging reports an unknown name after show, hide or highlight.
-func (r reader) checkStaging(reading Reading) Reading {
+func (r reader) checkStaging(reading ParsedLine) ParsedLine {
 	e, err := script.ParseEntry(reading.Line)
 	if err != nil {
 		return reading
 	}
 
 	if problems := recfile.CheckStaging(&r.session.Script.Head, e); problems != nil {
-		return Reading{Problem: problems[0].Problem}
+		return ParsedLine{Problem: problems[0].Problem}
 	}
 	return reading
 }
 
 // checkPicture adds a remark to a show line that draws nothing here. Such a line is still recorded, for lesson cards.
-func (r reader) checkPicture(reading Reading) Reading {
+func (r reader) checkPicture(reading ParsedLine) ParsedLine {
 	word, name := cutWord(reading.Line)
 	if word != "show" || !slices.Contains(script.Panes(), name) || slices.Contains(r.listPictures(), name) {
 		return reading
@@ -124,19 +124,19 @@ type reader struct {
 	session  *session.Session
 	world    *engine.World
 	sys      *engine.System
-	entrance Entrance
+	entrance Prompt
 	depth    int // 0 for the user's line, 1 for a suggestion, 2 for the suggestion of a suggestion
 }
 
-func newReader(s *session.Session, e Entrance) reader {
-	w := s.Time.Cursor().World
+func newReader(s *session.Session, e Prompt) reader {
+	w := s.Timeline.Cursor().World
 	return reader{session: s, world: w, sys: w.System(), entrance: e}
 }
 
-func (r reader) read(typed string) Reading {
+func (r reader) read(typed string) ParsedLine {
 	word, rest := cutWord(typed)
 	if word == "" {
-		return Reading{}
+		return ParsedLine{}
 	}
 	if c := findCommand(word); c != nil && !r.leavesToSession(c, rest) {
 		return r.readCommand(c, rest)
@@ -156,8 +156,8 @@ func (r reader) read(typed string) Reading {
 	return r.completeReading(typed, r.readForSession(typed))
 }
 
-// readForSession reads a line as a step, a request or another line of session.Session.Say.
-func (r reader) readForSession(typed string) Reading {
+// readForSession reads a line as a step, a request or another line of session.Session.Execute.
+func (r reader) readForSession(typed string) ParsedLine {
 	if word, rest := cutWord(typed); isKeyword(word) {
 		typed = strings.TrimSpace(word + " " + rest)
 	}
@@ -188,7 +188,7 @@ func (r reader) leavesToSession(c *command, rest string) bool {
 }
 
 // readCommand reads a line that starts with a word of the table.
-func (r reader) readCommand(c *command, rest string) Reading {
+func (r reader) readCommand(c *command, rest string) ParsedLine {
 	line := strings.TrimSpace(c.word + " " + rest)
 	if !c.canTake(rest, r.sys) {
 		if setting, ok := r.findSetting(line, false); ok {
@@ -200,16 +200,16 @@ func (r reader) readCommand(c *command, rest string) Reading {
 		case isRefused:
 			return refusal
 		case c.takes == nil && !c.readsRest && r.wouldMislead(c, rest):
-			return Reading{Problem: "cannot read " + quote(line) + ": " + c.word + " takes no argument"}
+			return ParsedLine{Problem: "cannot read " + quote(line) + ": " + c.word + " takes no argument"}
 		}
 	}
 
-	switch step := r.session.Time.Cursor().Step; {
+	switch step := r.session.Timeline.Cursor().Step; {
 	case c.word == "reset" && r.entrance == Plain && step > 0:
 		return r.advise(advice{plain: fmt.Sprintf("only the screen can start over; here, back %d goes to the start", step)})
-	case c.word == "speed" && r.entrance == Screen && Factor(rest) > 0 && !strings.ContainsAny(rest, "%s"): // a factor needs no key
+	case c.word == "speed" && r.entrance == Screen && ParseFactor(rest) > 0 && !strings.ContainsAny(rest, "%s"): // a factor needs no key
 	case line == "play" && r.entrance == Screen: // its key would pause a running cluster
-		return Reading{Word: "run"}
+		return ParsedLine{Command: "run"}
 	case c.in(r.entrance) != "":
 		refusal := r.advise(c.advice)
 		if rest == "" || c.takes != nil {
@@ -219,11 +219,11 @@ func (r reader) readCommand(c *command, rest string) Reading {
 	case c.word == "run" && rest != "" && r.entrance != Plain: // the screen runs until the user pauses it
 		return r.advise(advice{screen: playAdvice})
 	case c.takes == node && !c.canTake(rest, r.sys):
-		return Reading{Problem: "there is no node " + quote(rest) + "; expected " + r.sys.Nearest(rest, r.sys.NodeNames())}
+		return ParsedLine{Problem: "there is no node " + quote(rest) + "; expected " + r.sys.Nearest(rest, r.sys.NodeNames())}
 	case c.takes != nil && !c.canTake(rest, r.sys):
-		return Reading{Problem: fmt.Sprintf(c.takes.usage, c.word) + "."}
+		return ParsedLine{Problem: fmt.Sprintf(c.takes.usage, c.word) + "."}
 	}
-	return Reading{Word: c.word, Argument: rest}
+	return ParsedLine{Command: c.word, Argument: rest}
 }
 
 // wouldMislead reports whether a command would seem to apply to the rest of a line, which it ignores. Advice about a
@@ -233,7 +233,7 @@ func (r reader) wouldMislead(c *command, rest string) bool {
 }
 
 // readDoubtful reads a line that cannot be taken as it stands. rephrased is its reading without respelling, or "".
-func (r reader) readDoubtful(typed, rephrased string) Reading {
+func (r reader) readDoubtful(typed, rephrased string) ParsedLine {
 	word, rest := cutWord(typed)
 	if word == "why" && !r.looksLikeStep(rest) {
 		return r.refuseQuestion()
@@ -291,7 +291,7 @@ func (r reader) readDoubtful(typed, rephrased string) Reading {
 		return refusal
 	}
 	if word == "undo" {
-		return Reading{Problem: "cannot read " + quote(typed) + "; undo alone takes back your last fault or request"}
+		return ParsedLine{Problem: "cannot read " + quote(typed) + "; undo alone takes back your last fault or request"}
 	}
 	if rephrased != "" {
 		return execute(typed, rephrased) // the session says why it is not possible now
@@ -318,8 +318,8 @@ func (r reader) findRivals(word, rest string) []string {
 }
 
 // execute returns the reading that passes line to the session.
-func execute(typed, line string) Reading {
-	reading := Reading{Line: line}
+func execute(typed, line string) ParsedLine {
+	reading := ParsedLine{Line: line}
 	if line != typed {
 		reading.Echo = narrate.Clean("Read as: " + line + ".")
 	}
@@ -373,10 +373,10 @@ func firstWord(line string) string {
 	return word
 }
 
-// promptWords returns the commands of session.Session.Say that the script language lacks.
-func promptWords() []string { return append(debugger.Words(), "why", "labels") }
+// promptWords returns the commands of session.Session.Execute that the script language lacks.
+func promptWords() []string { return append(debugger.ListCommands(), "why", "labels") }
 
-// isKeyword reports whether session.Session.Say knows a word in lower case.
+// isKeyword reports whether session.Session.Execute knows a word in lower case.
 func isKeyword(word string) bool {
 	return slices.Contains(script.Words(), word) || slices.Contains(promptWords(), word)
 }
@@ -416,7 +416,7 @@ func (r reader) isPossible(line string) bool {
 	case script.Expect, script.Until:
 		_, err = script.Compile(e.Text, r.sys)
 	case script.Back:
-		return r.session.Time.Find(e.Text) != nil || (e.Text == "" && e.N <= r.session.Time.Cursor().Step)
+		return r.session.Timeline.Find(e.Text) != nil || (e.Text == "" && e.N <= r.session.Timeline.Cursor().Step)
 	}
 	return err == nil && e.Hides == 0
 }

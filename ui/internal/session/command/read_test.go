@@ -29,7 +29,7 @@ var states = map[string]string{
 func openState(t testing.TB, name string) *session.Session {
 	t.Helper()
 	lines := strings.Split(states[name], "; ")
-	s, err := session.Play(lines[0], "", 1, presets.Protocols())
+	s, err := session.OpenFreePlay(lines[0], "", 1, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -44,8 +44,8 @@ func openState(t testing.TB, name string) *session.Session {
 }
 
 // enter reads a line and passes it to the session if it is for that. It returns the result as lines.tsv writes it.
-func enter(s *session.Session, line string, e command.Entrance) (result string, reading command.Reading) {
-	reading = command.Read(line, s, e)
+func enter(s *session.Session, line string, e command.Prompt) (result string, reading command.ParsedLine) {
+	reading = command.Parse(line, s, e)
 	_, flag, isSetting := strings.Cut(reading.Problem, "--with ")
 	switch {
 	case isSetting && reading.Suggestions == nil, reading.Setting != "":
@@ -54,8 +54,8 @@ func enter(s *session.Session, line string, e command.Entrance) (result string, 
 		return "refused " + reading.Problem, reading
 	case reading.Definitions != nil:
 		return "defines " + strings.Join(reading.Definitions, " "), reading
-	case reading.Word != "":
-		return strings.TrimSpace("does " + reading.Word + " " + reading.Argument), reading
+	case reading.Command != "":
+		return strings.TrimSpace("does " + reading.Command + " " + reading.Argument), reading
 	}
 
 	if _, problem := s.Execute(reading.Line); problem != "" {
@@ -81,15 +81,15 @@ func TestLinesHaveTheirMeaning(t *testing.T) {
 }
 
 // checkLine checks the result of a line, and follows each suggestion of a refusal.
-func checkLine(t *testing.T, state, line string, e command.Entrance, want string) {
+func checkLine(t *testing.T, state, line string, e command.Prompt, want string) {
 	t.Helper()
 	s := openState(t, state)
-	before := s.Time.Cursor()
+	before := s.Timeline.Cursor()
 	got, reading := enter(s, line, e)
 
 	advice, isRefusal := strings.CutPrefix(want, "refused ")
 	switch {
-	case isRefusal && (!strings.HasPrefix(got, "refused ") || !strings.Contains(got, advice) || s.Time.Cursor() != before),
+	case isRefusal && (!strings.HasPrefix(got, "refused ") || !strings.Contains(got, advice) || s.Timeline.Cursor() != before),
 		!isRefusal && got != want && !(strings.HasPrefix(want, "does call ") && strings.HasPrefix(got, want)): // it may add a server
 		t.Errorf("%s in entrance %d: got %q, want %q", line, e, got, want)
 	case strings.Contains(got, "strconv"):
@@ -126,7 +126,7 @@ func TestSlipsOfHarmlessCommandsDoNoHarm(t *testing.T) {
 		word, rest, _ := strings.Cut(line, " ")
 		for i := range word {
 			for _, slip := range []string{word[:i] + word[i+1:], word[:i] + "e" + word[i+1:], word[:i+1] + word[i:]} {
-				if got := command.Read(slip+" "+rest, s, command.Screen); got.Line != "" {
+				if got := command.Parse(slip+" "+rest, s, command.Screen); got.Line != "" {
 					t.Errorf("%s %s: got %s, want no step", slip, rest, got.Line)
 				}
 			}
@@ -141,9 +141,9 @@ func FuzzRead(f *testing.F) {
 
 	s := openState(f, "S2")
 	f.Fuzz(func(t *testing.T, line string, entrance uint8) {
-		before := s.Time.Cursor()
-		command.Read(line, s, command.Entrance(entrance%4))
-		if s.Time.Cursor() != before {
+		before := s.Timeline.Cursor()
+		command.Parse(line, s, command.Prompt(entrance%4))
+		if s.Timeline.Cursor() != before {
 			t.Errorf("reading %q has moved the cursor", line)
 		}
 	})
@@ -155,8 +155,8 @@ func TestSettingsAndUnknownNamesAreNotExecuted(t *testing.T) {
 		"set allow_mult=false", "set gc_grace_seconds 5", "hide Z9", "highlight Z9", "show routine putt", "show algorithm nope",
 	} {
 		s := openState(t, "S0")
-		for _, prompt := range []command.Entrance{command.Screen, command.Plain} {
-			if got := command.Read(line, s, prompt); got.Line != "" {
+		for _, prompt := range []command.Prompt{command.Screen, command.Plain} {
+			if got := command.Parse(line, s, prompt); got.Line != "" {
 				t.Errorf("%s in entrance %d: got %s, want it not executed", line, prompt, got.Line)
 			}
 		}
@@ -182,7 +182,7 @@ func TestPromptKnowsTheWordsOfTheScreen(t *testing.T) {
 
 func TestPlainModeDoesNotGuess(t *testing.T) {
 	checkLine(t, "S0", "undelete a", command.Plain, "refused cannot read")
-	if got := command.Read("show ballots", openState(t, "P0"), command.Plain); !strings.Contains(got.Echo, "grid") {
+	if got := command.Parse("show ballots", openState(t, "P0"), command.Plain); !strings.Contains(got.Echo, "grid") {
 		t.Errorf("show ballots: got %+v, want a remark that names grid", got)
 	}
 }

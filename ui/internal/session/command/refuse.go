@@ -24,9 +24,9 @@ const (
 
 // suggest returns the refusal that offers the accepted lines of the first group that has any. If a line needs a key
 // in this entrance, the refusal names the key. ok is false if there is nothing to offer.
-func (r reader) suggest(problem string, groups [][]string) (refusal Reading, ok bool) {
+func (r reader) suggest(problem string, groups [][]string) (refusal ParsedLine, ok bool) {
 	if r.depth == maxDepth {
-		return Reading{}, false
+		return ParsedLine{}, false
 	}
 	r.depth++
 
@@ -46,13 +46,13 @@ func (r reader) suggest(problem string, groups [][]string) (refusal Reading, ok 
 			}
 		}
 		if len(lines) == 1 {
-			return Reading{Problem: problem + "; write " + lines[0], Suggestions: lines, Remedy: lines}, true
+			return ParsedLine{Problem: problem + "; write " + lines[0], Suggestions: lines, Remedy: lines}, true
 		}
 		if len(lines) > 1 {
-			return Reading{Problem: problem + "; write " + prose.ListWith(lines, "or"), Suggestions: lines}, true
+			return ParsedLine{Problem: problem + "; write " + prose.ListWith(lines, "or"), Suggestions: lines}, true
 		}
 	}
-	return Reading{}, false
+	return ParsedLine{}, false
 }
 
 func appendNew(lines []string, line string) []string {
@@ -63,16 +63,16 @@ func appendNew(lines []string, line string) []string {
 }
 
 // accepts reports whether the entrance would carry out a reading.
-func (r reader) accepts(reading Reading) bool {
+func (r reader) accepts(reading ParsedLine) bool {
 	if r.entrance == Requests && !isCall(reading.Line) {
 		return false
 	}
-	return reading.Word != "" || (reading.Line != "" && r.isPossible(reading.Line))
+	return reading.Command != "" || (reading.Line != "" && r.isPossible(reading.Line))
 }
 
 // advise returns the refusal of something that the entrance cannot do, which names another way.
-func (r reader) advise(a advice) Reading {
-	return Reading{Problem: a.in(r.entrance), NamesKey: r.entrance != Plain, isAdvice: true}
+func (r reader) advise(a advice) ParsedLine {
+	return ParsedLine{Problem: a.in(r.entrance), NamesKey: r.entrance != Plain, isAdvice: true}
 }
 
 // describeProblem returns the first part of the refusal of a line. rephrased is its reading, or "".
@@ -114,7 +114,7 @@ func (r reader) findMeantOperation(line string) *engine.CallSpec {
 
 // refuse returns the refusal of a line that has no reading. It leaves a line with a keyword to the session, whose
 // error says where the line goes wrong.
-func (r reader) refuse(typed string) Reading {
+func (r reader) refuse(typed string) ParsedLine {
 	word, rest := cutWord(typed)
 	if word == "show" {
 		if refusal, ok := r.refuseUnknownPicture(rest); ok {
@@ -122,7 +122,7 @@ func (r reader) refuse(typed string) Reading {
 		}
 	}
 	if breakRequest.MatchString(typed) {
-		return Reading{Problem: "to pause at an event, write break kind MESSAGE, break node NODE or break EXPRESSION", isAdvice: true}
+		return ParsedLine{Problem: "to pause at an event, write break kind MESSAGE, break node NODE or break EXPRESSION", isAdvice: true}
 	}
 	if verb := r.findVerb(word); isKeyword(verb) && findCommand(word) == nil {
 		return r.refuseOperands(typed, verb, rest)
@@ -131,22 +131,22 @@ func (r reader) refuse(typed string) Reading {
 		return r.refuseQuestion()
 	}
 	if _, err := script.ParseEntry(typed); err == nil || isKeyword(word) {
-		return Reading{Line: typed}
+		return ParsedLine{Line: typed}
 	}
 
 	problem := r.describeProblem(typed, "")
 	switch near, nodes := r.listNearCommands(word), findNodes(word, r.sys); {
 	case len(nodes) == 1 && len(r.sys.CallSpecs(nodes[0])) == 1:
 		name := r.sys.Protocol().NodeName(nodes[0])
-		return Reading{Problem: problem + "; the only operation of " + name + " is call " +
+		return ParsedLine{Problem: problem + "; the only operation of " + name + " is call " +
 			name + " " + narrate.Usage(&r.sys.CallSpecs(nodes[0])[0])}
 	case findCommand(word) != nil:
-		return Reading{Problem: problem + ": " + word + " takes no argument"}
+		return ParsedLine{Problem: problem + ": " + word + " takes no argument"}
 	case word == "seed":
-		return Reading{Problem: "a seed needs a new run; start synod with --seed NUMBER"}
+		return ParsedLine{Problem: "a seed needs a new run; start synod with --seed NUMBER"}
 	case r.isNearWord(word):
 		if form := findNearForm(word, rest); form != "" {
-			return Reading{Problem: problem + "; the nearest is " + form}
+			return ParsedLine{Problem: problem + "; the nearest is " + form}
 		}
 	case near != nil && nodes == nil && r.depth == 0:
 		return r.refuseMisspelt(typed, near)
@@ -159,9 +159,9 @@ func (r reader) refuse(typed string) Reading {
 var breakRequest = regexp.MustCompile(`(?i)^(?:stop|pause) +(?:when|once|if|at|on|after|before) `)
 
 // refuseWithExamples returns the refusal of a line that is near to no command.
-func (r reader) refuseWithExamples(problem string) Reading {
+func (r reader) refuseWithExamples(problem string) ParsedLine {
 	examples := append([]string{"step"}, r.listRequestForms(1)...)
-	return Reading{Problem: problem + "; try " + prose.ListWith(append(examples, "help"), "or")}
+	return ParsedLine{Problem: problem + "; try " + prose.ListWith(append(examples, "help"), "or")}
 }
 
 var questionWords = regexp.MustCompile(`^(?:` + questions + `)$`)
@@ -173,13 +173,13 @@ var searchAdvice = advice{
 }
 
 // refuseQuestion returns the refusal of a question in English.
-func (r reader) refuseQuestion() Reading { return r.refuseWithHelp("questions are not understood") }
+func (r reader) refuseQuestion() ParsedLine { return r.refuseWithHelp("questions are not understood") }
 
 // refuseWithHelp returns a refusal that names the commands which answer most questions.
-func (r reader) refuseWithHelp(problem string) Reading {
+func (r reader) refuseWithHelp(problem string) ParsedLine {
 	glossary := advice{screen: "{words} opens the glossary", plain: "synod glossary TERM explains a term"}
 	commands := "status describes the cluster, why explains the last step, " + glossary.in(r.entrance)
-	return Reading{Problem: problem + "; " + commands + ", and " + searchAdvice.in(r.entrance)}
+	return ParsedLine{Problem: problem + "; " + commands + ", and " + searchAdvice.in(r.entrance)}
 }
 
 // looksLikeStep reports whether a text is meant as a step, even a wrong one, rather than as English. It must start with
@@ -195,16 +195,16 @@ func (r reader) looksLikeStep(text string) bool {
 }
 
 // refuseUnknownPicture returns the refusal of "show" with something that is no picture, and reports whether rest is that.
-func (r reader) refuseUnknownPicture(rest string) (refusal Reading, ok bool) {
+func (r reader) refuseUnknownPicture(rest string) (refusal ParsedLine, ok bool) {
 	word, operands := cutWord(rest)
 	isOtherForm := rest == "routine" || rest == "compare" || (word == "compare" && strings.Contains(operands, "["))
 	if _, err := script.ParseEntry("show " + rest); err == nil || isOtherForm { // the session's error shows that form
-		return Reading{}, false
+		return ParsedLine{}, false
 	}
 
 	drawn := r.listPictures()
 	if rest == "" {
-		return Reading{Problem: "show needs a picture; expected one of " + strings.Join(drawn, ", ")}, true
+		return ParsedLine{Problem: "show needs a picture; expected one of " + strings.Join(drawn, ", ")}, true
 	}
 
 	problem, words := "there is no picture "+quote(rest), strings.Fields(rest)
@@ -223,11 +223,11 @@ func (r reader) refuseUnknownPicture(rest string) (refusal Reading, ok bool) {
 	if operands != "" || usertext.Closest(word, drawn) == nil { // it is no misspelling
 		problem = strings.TrimSuffix(problem, "?") + "; " + searchAdvice.in(r.entrance)
 	}
-	return Reading{Problem: problem, isAdvice: named >= 0}, true
+	return ParsedLine{Problem: problem, isAdvice: named >= 0}, true
 }
 
 // refuseNonRequest returns the refusal of a line at the list of requests. A single word may be a value.
-func (r reader) refuseNonRequest(typed string) Reading {
+func (r reader) refuseNonRequest(typed string) ParsedLine {
 	problem := quote(typed) + " is no request"
 	if specs := r.listOperations(); len(specs) == 1 && len(strings.Fields(typed)) == 1 {
 		if refusal, ok := r.suggest(problem, [][]string{{specs[0].Name + " " + typed}}); ok {
@@ -237,16 +237,16 @@ func (r reader) refuseNonRequest(typed string) Reading {
 	if forms := r.listRequestForms(maxForms); forms != nil {
 		problem += "; the form is " + prose.ListWith(forms, "or")
 	}
-	return Reading{Problem: problem}
+	return ParsedLine{Problem: problem}
 }
 
 // refuseAmbiguous returns the refusal of a line that has a second reading beside its rephrased one, and reports
 // whether it has.
-func (r reader) refuseAmbiguous(typed, rephrased string) (refusal Reading, ok bool) {
+func (r reader) refuseAmbiguous(typed, rephrased string) (refusal ParsedLine, ok bool) {
 	verb, operands := cutWord(rephrased)
 	if first, second, isSplit := strings.Cut(operands, " | "); verb == "partition" && isSplit && !strings.Contains(typed, "|") {
 		if r.completePartition(rephrased) != "" { // no third group arises
-			return Reading{}, false
+			return ParsedLine{}, false
 		}
 		return r.suggestPartition(typed, first, second)
 	}
@@ -256,11 +256,11 @@ func (r reader) refuseAmbiguous(typed, rephrased string) (refusal Reading, ok bo
 		word == "read" && r.namesNode(rest) && r.entrance != Requests {
 		return r.suggest(rest+" may be a node or a key", [][]string{{"state " + rest, "get " + rest}})
 	}
-	return Reading{}, false
+	return ParsedLine{}, false
 }
 
 // refuseOperands returns the refusal of a line that starts with a keyword, or with a synonym of one.
-func (r reader) refuseOperands(typed, verb, rest string) Reading {
+func (r reader) refuseOperands(typed, verb, rest string) ParsedLine {
 	if groups := strings.Fields(rest); verb == "partition" && len(groups) == 2 && strings.Contains(rest, ",") {
 		if refusal, ok := r.suggestPartition(typed, groups[0], groups[1]); ok {
 			return refusal
@@ -268,7 +268,7 @@ func (r reader) refuseOperands(typed, verb, rest string) Reading {
 	}
 
 	if steps := r.listSeveralSteps(verb, rest); steps != nil {
-		return Reading{Problem: "a line can have only one step; write " + strings.Join(steps, " and then "),
+		return ParsedLine{Problem: "a line can have only one step; write " + strings.Join(steps, " and then "),
 			Suggestions: steps, Remedy: steps, isAdvice: true}
 	}
 
@@ -289,18 +289,18 @@ func (r reader) refuseOperands(typed, verb, rest string) Reading {
 		default:
 			problem += ", for a message in flight; network lists them"
 		}
-		return Reading{Problem: "cannot read " + quote(typed) + ": " + problem}
+		return ParsedLine{Problem: "cannot read " + quote(typed) + ": " + problem}
 	}
 
 	// A synonym with several meanings is not executed, and nor does it become a failed expectation.
 	switch problem := "cannot read " + quote(typed); {
 	case word == verb:
 	case verb == "expect":
-		return Reading{Problem: script.Advise(problem, typed, r.sys)}
+		return ParsedLine{Problem: script.Advise(problem, typed, r.sys)}
 	case r.isPossible(line):
-		return Reading{Problem: problem + ": the form is " + cmp.Or(forms[verb], line)}
+		return ParsedLine{Problem: problem + ": the form is " + cmp.Or(forms[verb], line)}
 	}
-	return Reading{Line: line}
+	return ParsedLine{Line: line}
 }
 
 var (
@@ -330,12 +330,12 @@ func (r reader) listSeveralSteps(verb, rest string) (steps []string) {
 
 // suggestPartition returns the refusal of a line such as "split A,B C", if that leaves hosts out. They would form a
 // third group, which the user may not expect: no client could reach a replica.
-func (r reader) suggestPartition(typed, first, second string) (refusal Reading, ok bool) {
+func (r reader) suggestPartition(typed, first, second string) (refusal ParsedLine, ok bool) {
 	left, right := strings.Fields(strings.ReplaceAll(first, ",", " ")), strings.Fields(strings.ReplaceAll(second, ",", " "))
 	first, second = strings.Join(left, " "), strings.Join(right, " ")
 	literal := "partition " + first + " | " + second
 	if len(left)+len(right) == len(r.sys.Hosts()) || !r.isPossible(literal) {
-		return Reading{}, false
+		return ParsedLine{}, false
 	}
 
 	if r.completePartition(literal) != "" {
@@ -350,7 +350,7 @@ func (r reader) suggestPartition(typed, first, second string) (refusal Reading, 
 		other, effect = "partition "+first, "leaves them with "+second
 	}
 
-	refusal = Reading{Suggestions: []string{literal}, isAdvice: true}
+	refusal = ParsedLine{Suggestions: []string{literal}, isAdvice: true}
 	refusal.Problem = fmt.Sprintf("cannot read %s; write %s, which also cuts off all other hosts", quote(typed), literal)
 	if r.isPossible(other) {
 		refusal.Suggestions = append(refusal.Suggestions, other)
@@ -384,7 +384,7 @@ func (r reader) listNearCommands(word string) []string {
 var fileWords = []string{"remove", "keep", "what-if", "you", "scripted"}
 
 // refuseMisspelt returns the refusal of a line whose first word is near to some others.
-func (r reader) refuseMisspelt(typed string, near []string) Reading {
+func (r reader) refuseMisspelt(typed string, near []string) ParsedLine {
 	word, rest := cutWord(typed)
 	problem := "there is no command " + quote(word)
 	lines := prose.FormatEach(near, func(w string) string { return strings.TrimSpace(w + " " + rest) })
@@ -393,13 +393,13 @@ func (r reader) refuseMisspelt(typed string, near []string) Reading {
 	}
 
 	if spec := r.findOperation(near[0]); spec != nil && !r.hasObstacle(spec) {
-		return Reading{Problem: problem + "; the form is " + formatRequest(spec)}
+		return ParsedLine{Problem: problem + "; the form is " + formatRequest(spec)}
 	}
 	if form := forms[near[0]]; form != "" {
-		return Reading{Problem: problem + "; the form is " + form}
+		return ParsedLine{Problem: problem + "; the form is " + form}
 	}
 	list := advice{screen: "tab completes a command", plain: "help lists the commands"}
-	return Reading{Problem: problem + "; " + list.in(r.entrance)}
+	return ParsedLine{Problem: problem + "; " + list.in(r.entrance)}
 }
 
 func quote(text string) string { return "'" + abbreviate(text) + "'" }

@@ -38,7 +38,7 @@ func describeNode(w *engine.World, id engine.NodeID) string {
 
 	p := w.Protocol()
 	for _, f := range p.Shown(w.Node(id).Fields()) {
-		text, where := narrate.Empty(f.Text), "in memory"
+		text, where := narrate.DashIfEmpty(f.Text), "in memory"
 		if text != f.Text {
 			text = "nothing"
 		}
@@ -52,12 +52,12 @@ func describeNode(w *engine.World, id engine.NodeID) string {
 
 // DescribeProperties returns a sentence about each invariant and each watched expression at the cursor.
 func DescribeProperties(s *session.Session) (sentences []string) {
-	at := s.Time.Cursor()
+	at := s.Timeline.Cursor()
 	for i, p := range at.World.System().Properties() {
 		line := narrate.Property(p, at.Score[i])
 		sentences = append(sentences, strings.TrimPrefix(line, narrate.Mark(at.Score[i].State())+" ")+".")
 	}
-	if on := narrate.Resting(at.World); on != "" {
+	if on := narrate.DescribeAssumptions(at.World); on != "" {
 		sentences = append(sentences, on)
 	}
 	for _, w := range s.Inquiry.Watched() {
@@ -69,7 +69,7 @@ func DescribeProperties(s *session.Session) (sentences []string) {
 // DescribeViolations returns a sentence about each violation up to the cursor. It leaves out those of the last step if
 // they might answer an open question.
 func DescribeViolations(s *session.Session) (sentences []string) {
-	at := s.Time.Cursor()
+	at := s.Timeline.Cursor()
 	properties := at.World.System().Properties()
 	if s.Lesson.HidesOutcome() && at.Parent != nil {
 		at = at.Parent
@@ -86,9 +86,9 @@ func DescribeViolations(s *session.Session) (sentences []string) {
 
 // DescribePosition returns a sentence about the cursor's place in the run.
 func DescribePosition(s *session.Session) string {
-	at := s.Time.Cursor()
+	at := s.Timeline.Cursor()
 	inFlight := prose.Count(len(at.World.Flight()), "message is", "messages are")
-	return fmt.Sprintf("Step %d of %d on branch %s; %s in flight.", at.Step, s.LastStep(), s.Time.CurrentBranch().Name, inFlight)
+	return fmt.Sprintf("Step %d of %d on branch %s; %s in flight.", at.Step, s.LastStep(), s.Timeline.CurrentBranch().Name, inFlight)
 }
 
 // DescribeSimulation returns a sentence about the settings of the scheduler.
@@ -100,17 +100,17 @@ func DescribeSimulation(s *session.Session) string {
 	return fmt.Sprintf("Clients %s, latency %g s, loss %g%%, seed %d.", clients, s.Sim.Latency.Seconds(), 100*s.Sim.Loss, s.Sim.Seed)
 }
 
-// SetSimulation carries out the command clients, latency or loss, with a value that Read has accepted.
+// SetSimulation carries out the command clients, latency or loss, with a value that Parse has accepted.
 // It returns why that is not possible, or "".
 func SetSimulation(s *session.Session, name, value string) (problem string) {
 	switch name {
 	case "clients":
 		s.Sim.Clients = strings.EqualFold(value, "on")
 	case "latency":
-		s.Sim.Latency = Duration(value)
+		s.Sim.Latency = ParseDuration(value)
 	case "loss":
 		percent := parseNumber(value)
-		if percent > 0 && s.Time.Cursor().World.System().Config().Network == engine.Fifo {
+		if percent > 0 && s.Timeline.Cursor().World.System().Config().Network == engine.Fifo {
 			return "a FIFO link cannot lose just one message; cut the link instead"
 		}
 		s.Sim.Loss = percent / 100

@@ -16,7 +16,7 @@ import (
 // This file reads client requests, such as "put x 1".
 
 // PreviewRequest returns the call in a text that the user is still typing, such as "c1 put x 1 via A", or "". It is
-// much faster than Read, because it corrects no spelling and looks for no advice.
+// much faster than Parse, because it corrects no spelling and looks for no advice.
 func PreviewRequest(typed string, s *session.Session) string {
 	r := newReader(s, Requests)
 	line := r.interpret(typed, script.Rephrased)
@@ -274,7 +274,7 @@ func cutOptions(args []string, spec *engine.CallSpec) (own, options []string) {
 
 // checkRequiredArgs reports a request in which an option has taken the place of required arguments. The language reads
 // "put via B" as a write to the key "via".
-func (r reader) checkRequiredArgs(reading Reading) Reading {
+func (r reader) checkRequiredArgs(reading ParsedLine) ParsedLine {
 	call, spec := r.parseCall(reading.Line)
 	if spec == nil {
 		return reading
@@ -288,5 +288,5 @@ func (r reader) checkRequiredArgs(reading Reading) Reading {
 
 	option := options[0] + " " + r.sys.Protocol().Named(options[1])
 	form := "the form is " + formatRequest(spec) + " " + option
-	return Reading{Problem: form}
+	return ParsedLine{Problem: form}
 }

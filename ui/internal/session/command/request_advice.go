@@ -57,7 +57,7 @@ var grammarWords = strings.Fields(`a an the it this that all another new differe
 const oneWordEach = ", with one word of letters or digits for each argument"
 
 // checkOperation refuses a request whose operation has an obstacle. After "call", the session gives the reason.
-func (r reader) checkOperation(typed string, reading Reading) Reading {
+func (r reader) checkOperation(typed string, reading ParsedLine) ParsedLine {
 	_, spec := r.parseCall(reading.Line)
 	if spec == nil || isCall(typed) || r.isAcceptedCall(reading.Line) || !r.hasObstacle(spec) {
 		return reading
@@ -72,7 +72,7 @@ func (r reader) checkOperation(typed string, reading Reading) Reading {
 
 // refuseOperation returns the refusal of an operation with an obstacle. This cluster's requests replace the protocol's
 // remedy if that is an impossible setting, or if the user only wants to read or write.
-func (r reader) refuseOperation(spec *engine.CallSpec) Reading {
+func (r reader) refuseOperation(spec *engine.CallSpec) ParsedLine {
 	problem, remedy := r.findObstacle(spec)
 	setting, isSetting := r.findSetting(strings.TrimPrefix(remedy, "set "), true)
 	isImpossible := isSetting && CheckSetting(setting, r.sys) != nil
@@ -84,15 +84,15 @@ func (r reader) refuseOperation(spec *engine.CallSpec) Reading {
 	if remedy != "" {
 		problem += "; " + remedy
 	}
-	return Reading{Problem: problem}
+	return ParsedLine{Problem: problem}
 }
 
 // refuseArguments returns the refusal of a request whose arguments do not fit its operation.
-func (r reader) refuseArguments(typed string, spec *engine.CallSpec) Reading {
+func (r reader) refuseArguments(typed string, spec *engine.CallSpec) ParsedLine {
 	d, ok := r.parseDraft(typed, spec)
 	problem := "the form is " + formatRequest(spec)
 	if !ok {
-		return Reading{Problem: problem + ", which " + strings.Fields(typed)[0] + " cannot send"}
+		return ParsedLine{Problem: problem + ", which " + strings.Fields(typed)[0] + " cannot send"}
 	}
 
 	lines := r.listRequestReadings(d)
@@ -112,7 +112,7 @@ func (r reader) refuseArguments(typed string, spec *engine.CallSpec) Reading {
 	}
 	for word := range strings.FieldsSeq(typed) {
 		if utf8.RuneCountInString(word) > usertext.MaxWordLen {
-			return Reading{Problem: fmt.Sprintf("%s is too long; expected at most %d characters", quote(word), usertext.MaxWordLen)}
+			return ParsedLine{Problem: fmt.Sprintf("%s is too long; expected at most %d characters", quote(word), usertext.MaxWordLen)}
 		}
 	}
 
@@ -123,7 +123,7 @@ func (r reader) refuseArguments(typed string, spec *engine.CallSpec) Reading {
 	case len(required) > 0:
 		problem += oneWordEach
 	}
-	return Reading{Problem: problem}
+	return ParsedLine{Problem: problem}
 }
 
 // parseDraft takes the client, the server and the consistency level out of a request. ok is false if it starts with

@@ -16,7 +16,7 @@ import (
 
 func openCluster(t *testing.T, name string) *session.Session {
 	t.Helper()
-	s, err := session.Play(name, "", 1, presets.Protocols())
+	s, err := session.OpenFreePlay(name, "", 1, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -31,7 +31,7 @@ var (
 )
 
 // followAdvice types each line that the refusal of a line advises, and returns their number.
-func followAdvice(t *testing.T, cluster, line string, e command.Entrance) int {
+func followAdvice(t *testing.T, cluster, line string, e command.Prompt) int {
 	t.Helper()
 	s := openCluster(t, cluster)
 	result, _ := enter(s, line, e)
@@ -40,7 +40,7 @@ func followAdvice(t *testing.T, cluster, line string, e command.Entrance) int {
 		return 0
 	}
 
-	sys := s.Time.Cursor().World.System()
+	sys := s.Timeline.Cursor().World.System()
 	operands := []string{"1", "x"}
 	for _, n := range sys.Nodes() {
 		operands = append(operands, string(n.ID))
@@ -50,7 +50,7 @@ func followAdvice(t *testing.T, cluster, line string, e command.Entrance) int {
 	for _, form := range forms {
 		var got string
 		works := func(operand string) bool {
-			var reading command.Reading
+			var reading command.ParsedLine
 			got, reading = enter(openCluster(t, cluster), argumentName.ReplaceAllString(form, operand), e)
 			return !strings.HasPrefix(got, "refused") && (reading.Setting == "" || command.CheckSetting(reading.Setting, sys) == nil)
 		}
@@ -75,7 +75,7 @@ func TestAdviceOnARequestWorksInEveryCluster(t *testing.T) {
 	}
 
 	for _, cluster := range clusters {
-		sys := openCluster(t, cluster).Time.Cursor().World.System()
+		sys := openCluster(t, cluster).Timeline.Cursor().World.System()
 		client := outlook.ListClients(sys)[0]
 		words := []string{"put", "get", "read", "write", "raed"}
 		for _, spec := range sys.CallSpecs(client) {

@@ -39,7 +39,7 @@ func PreviewArguments(typed string, suggested engine.Choice, s *session.Session)
 // with them. The user may repeat the client and the operation. The call goes to the suggested server, unless the
 // arguments name another server or another key. A partial answer changes only its part of the suggestion; see fillArguments.
 func ReadArguments(typed string, suggested engine.Choice, s *session.Session) (call engine.Choice, problem string) {
-	sys := s.Time.Cursor().World.System()
+	sys := s.Timeline.Cursor().World.System()
 	spec := findSpec(suggested, sys)
 	args, problem := dropRepeatedWords(strings.Fields(typed), suggested, sys)
 	if problem != "" {
@@ -93,7 +93,7 @@ func ReadArguments(typed string, suggested engine.Choice, s *session.Session) (c
 // CorrectArguments returns the one request that the command prompt would make or offer for refused arguments, in the
 // form of PreviewArguments, or "". It leaves a partial answer alone, which that prompt would misread.
 func CorrectArguments(typed string, suggested engine.Choice, s *session.Session) string {
-	sys := s.Time.Cursor().World.System()
+	sys := s.Timeline.Cursor().World.System()
 	spec := findSpec(suggested, sys)
 	required, _ := SplitArgs(spec)
 	args, _ := dropRepeatedWords(strings.Fields(typed), suggested, sys)
@@ -102,7 +102,7 @@ func CorrectArguments(typed string, suggested engine.Choice, s *session.Session)
 	}
 
 	prefix := sys.Protocol().NodeName(suggested.From) + " " + spec.Name + " "
-	reading := Read(prefix+strings.Join(args, " "), s, Requests)
+	reading := Parse(prefix+strings.Join(args, " "), s, Requests)
 	if len(reading.Remedy) == 1 {
 		reading.Line = reading.Remedy[0]
 	}

@@ -71,8 +71,8 @@ func TestRefusedAnswerIsCorrectedAsAtTheCommandPrompt(t *testing.T) {
 func TestOptionIsNoKey(t *testing.T) {
 	for _, line := range []string{"put via B", "write via B", "c2 put via B", "call c1 put via B", "put at QUORUM"} {
 		s := openState(t, "S0")
-		for _, prompt := range []command.Entrance{command.Screen, command.Plain, command.Requests} {
-			if got := command.Read(line, s, prompt); !strings.Contains(got.Problem, "the form is put KEY VALUE") {
+		for _, prompt := range []command.Prompt{command.Screen, command.Plain, command.Requests} {
+			if got := command.Parse(line, s, prompt); !strings.Contains(got.Problem, "the form is put KEY VALUE") {
 				t.Errorf("%s in entrance %d: got %+v, want the usage", line, prompt, got)
 			}
 		}

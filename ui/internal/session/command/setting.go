@@ -31,8 +31,8 @@ func findSimulationCommand(text string) string {
 
 // readOtherSetting reads a line that names a setting as another system does, such as "set allow_mult=false". The line may
 // also be a request, as "write quorum 3" is.
-func (r reader) readOtherSetting(typed string, equivalent settingname.Advice) Reading {
-	reading := Reading{Problem: equivalent.Text, isAdvice: true}
+func (r reader) readOtherSetting(typed string, equivalent settingname.Advice) ParsedLine {
+	reading := ParsedLine{Problem: equivalent.Text, isAdvice: true}
 	switch {
 	case equivalent.Overrides == "", r.entrance == Requests, CheckSetting(equivalent.Overrides, r.sys) != nil:
 	case r.entrance == Plain:
@@ -94,11 +94,11 @@ func (r reader) findOtherSetting(typed string) (equivalent settingname.Advice, o
 }
 
 // suggestCommand returns the refusal that offers a command in place of a setting, or says what is wrong with it.
-func (r reader) suggestCommand(line string) Reading {
+func (r reader) suggestCommand(line string) ParsedLine {
 	if refusal, ok := r.suggest(firstWord(line)+" is a command", [][]string{{line}}); ok {
 		return refusal
 	}
-	return Reading{Problem: r.read(line).Problem}
+	return ParsedLine{Problem: r.read(line).Problem}
 }
 
 // findSetting returns a text such as "R=1 W=1" or "r 1" as overrides for script.Changed, and reports whether it is
@@ -185,12 +185,12 @@ func (r reader) formatNamedSwitch(name string, isOn bool) (override string, ok b
 }
 
 // readSetting returns the reading of some overrides. Plain mode cannot start another run, so it names the flag.
-func (r reader) readSetting(overrides string) Reading {
+func (r reader) readSetting(overrides string) ParsedLine {
 	if r.entrance != Plain {
-		return Reading{Setting: overrides}
+		return ParsedLine{Setting: overrides}
 	}
 	if err := CheckSetting(overrides, r.sys); err != nil {
-		return Reading{Problem: "a setting needs a new run, and this one is not possible: " + err.Error()}
+		return ParsedLine{Problem: "a setting needs a new run, and this one is not possible: " + err.Error()}
 	}
 	return r.advise(advice{plain: "a setting needs a new run; start synod with --with " + shellword.Quote(overrides)})
 }

@@ -1,5 +1,5 @@
 // Package command reads the lines that a user types. An entrance is a place to type them: the screen's ":" prompt,
-// plain mode, or the screen's list of requests. All entrances share one table of commands, and the rules of Read.
+// plain mode, or the screen's list of requests. All entrances share one table of commands, and the rules of Parse.
 // A typed line is read more leniently than a line of a file, but a doubtful guess is only suggested.
 //
 // The user at a prompt can correct a refused line. The author of a pipe cannot, so a line that a release has executed
@@ -18,33 +18,33 @@ import (
 	"synod/ui/internal/freeplay/sim"
 )
 
-// Entrance is a place where the user types a line.
-type Entrance uint8
+// Prompt is a place where the user types a line.
+type Prompt uint8
 
 // The entrances.
 const (
-	Screen   Entrance = iota
-	Plain             // plain mode, on a terminal or in a pipe
-	Requests          // accepts only client requests
+	Screen   Prompt = iota
+	Plain           // plain mode, on a terminal or in a pipe
+	Requests        // accepts only client requests
 )
 
 // advice is what each entrance replies instead of doing something. It is empty for one that can do it. On the screen,
 // {action} stands for that action's key.
 type advice struct{ screen, plain string }
 
-func (a advice) in(e Entrance) string {
+func (a advice) in(e Prompt) string {
 	if e == Plain {
 		return a.plain
 	}
 	return a.screen
 }
 
-// command is a word that a front end handles itself, unlike the lines that it passes to session.Session.Say.
+// command is a word that a front end handles itself, unlike the lines that it passes to session.Session.Execute.
 type command struct {
 	word      string
 	takes     *argument // nil if there is none to check
 	readsRest bool      // the front end reads the rest of the line, although takes is nil
-	actions   []string  // see Reading.Actions
+	actions   []string  // see ParsedLine.Actions
 	advice
 }
 
@@ -101,8 +101,8 @@ const playAdvice = "Press {play} to run or pause the cluster."
 // aliases maps other spellings to the words of the table.
 var aliases = map[string]string{"exit": "quit", "q": "quit", "bye": "quit"}
 
-// Words returns the commands for which an entrance needs a handler.
-func Words(e Entrance) (words []string) {
+// ListCommands returns the commands for which an entrance needs a handler.
+func ListCommands(e Prompt) (words []string) {
 	for _, c := range table {
 		if c.in(e) == "" {
 			words = append(words, c.word)
@@ -136,7 +136,7 @@ const (
 
 var (
 	stepCount = &argument{fmt.Sprintf("write %%s, or %%[1]s and a number from 1 to %d", maxSteps), func(text string, _ *engine.System) bool {
-		n := Count(text)
+		n := ParseCount(text)
 		return n >= 1 && n <= maxSteps
 	}}
 	stepNumber = &argument{"write %s and the number of a step, such as %[1]s 12", func(text string, _ *engine.System) bool {
@@ -144,11 +144,11 @@ var (
 		return err == nil && n >= 0
 	}}
 	duration = &argument{fmt.Sprintf("%%s takes %g to %d seconds", sim.Tick.Seconds(), maxSeconds), func(text string, _ *engine.System) bool {
-		d := Duration(text)
+		d := ParseDuration(text)
 		return text == "" || (d >= sim.Tick && d <= maxSeconds*time.Second)
 	}}
 	latency = &argument{fmt.Sprintf("%%s takes %g to %g seconds", sim.MinLatency.Seconds(), sim.MaxLatency.Seconds()), func(text string, _ *engine.System) bool {
-		d := Duration(text)
+		d := ParseDuration(text)
 		return d >= sim.MinLatency && d <= sim.MaxLatency
 	}}
 	percentage = &argument{"%s takes 0 to 100 percent", func(text string, _ *engine.System) bool {
@@ -156,10 +156,10 @@ var (
 		return n >= 0 && n <= 100
 	}}
 	factor = &argument{"%s takes a number", func(text string, _ *engine.System) bool {
-		return text == "" || Factor(text) > 0
+		return text == "" || ParseFactor(text) > 0
 	}}
 	answerNumber = &argument{"write %s and the number of an answer", func(text string, _ *engine.System) bool {
-		return text != "" && Count(text) > 0
+		return text != "" && ParseCount(text) > 0
 	}}
 	onOrOff = &argument{"write %s on, or %[1]s off", func(text string, _ *engine.System) bool {
 		return strings.EqualFold(text, "on") || strings.EqualFold(text, "off")
@@ -169,9 +169,9 @@ var (
 	}}
 )
 
-// Count returns the number in an argument such as that of "step 3". It is 1 if the argument is empty, and 0 if the
+// ParseCount returns the number in an argument such as that of "step 3". It is 1 if the argument is empty, and 0 if the
 // argument is no number.
-func Count(argument string) int {
+func ParseCount(argument string) int {
 	n, err := strconv.Atoi(cmp.Or(argument, "1"))
 	if err != nil {
 		return 0
@@ -179,11 +179,11 @@ func Count(argument string) int {
 	return n
 }
 
-// Factor returns the number in an argument such as "2x", or -1 if there is none.
-func Factor(argument string) float64 { return parseNumber(strings.TrimSuffix(argument, "x")) }
+// ParseFactor returns the number in an argument such as "2x", or -1 if there is none.
+func ParseFactor(argument string) float64 { return parseNumber(strings.TrimSuffix(argument, "x")) }
 
-// Duration returns the time in an argument such as "2", "2 s" or "200ms". It is not positive if there is none.
-func Duration(argument string) time.Duration {
+// ParseDuration returns the time in an argument such as "2", "2 s" or "200ms". It is not positive if there is none.
+func ParseDuration(argument string) time.Duration {
 	if d, err := time.ParseDuration(argument); err == nil {
 		return d
 	}

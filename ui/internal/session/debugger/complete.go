@@ -19,12 +19,12 @@ func (d *Debugger) Complete(line string, menu engine.Menu) []string {
 	}
 	first, _, more := strings.Cut(line, " ")
 	if !more {
-		return WithPrefix(commandWords(), first)
+		return FilterByPrefix(commandWords(), first)
 	}
 	if rest, ok := strings.CutPrefix(line, "why "); ok {
-		return PrependAll("why ", WithPrefix(d.candidateLines(menu), rest))
+		return PrependAll("why ", FilterByPrefix(d.candidateLines(menu), rest))
 	}
-	return WithPrefix(d.candidateLines(menu), line)
+	return FilterByPrefix(d.candidateLines(menu), line)
 }
 
 // expressionCommands are the commands that take an expression.
@@ -95,8 +95,8 @@ func (d *Debugger) backLines() []string {
 	return lines
 }
 
-// WithPrefix returns the lines that begin with text, sorted and without duplicates.
-func WithPrefix(lines []string, text string) []string {
+// FilterByPrefix returns the lines that begin with text, sorted and without duplicates.
+func FilterByPrefix(lines []string, text string) []string {
 	var out []string
 	for _, l := range lines {
 		if strings.HasPrefix(l, text) {
@@ -126,7 +126,7 @@ func (d *Debugger) CompleteExpression(head, x string) []string {
 	if at := inText.FindStringSubmatchIndex(x); at != nil {
 		call, nth, text := x[at[2]:at[3]], strings.Count(x[at[4]:at[5]], ","), x[at[6]:at[7]]
 		names := d.argumentNames(call, nth, x[at[4]:at[5]])
-		return PrependAll(head+x[:at[6]], closeQuotes(WithPrefix(names, text)))
+		return PrependAll(head+x[:at[6]], closeQuotes(FilterByPrefix(names, text)))
 	}
 	word := inWord.FindString(x)
 	var calls []string
@@ -141,7 +141,7 @@ func (d *Debugger) CompleteExpression(head, x string) []string {
 			calls = append(calls, name+`("`)
 		}
 	}
-	return PrependAll(head+strings.TrimSuffix(x, word), WithPrefix(calls, word))
+	return PrependAll(head+strings.TrimSuffix(x, word), FilterByPrefix(calls, word))
 }
 
 // closeQuotes appends a closing quote to each name, in place.

@@ -42,8 +42,8 @@ var commands = map[string]func(d *Debugger, rest string) (msg, problem string){
 	"never": (*Debugger).cmdNever, "allow": (*Debugger).cmdAllow,
 }
 
-// Words returns the debugger's commands.
-func Words() []string { return slices.Sorted(maps.Keys(commands)) }
+// ListCommands returns the debugger's commands.
+func ListCommands() []string { return slices.Sorted(maps.Keys(commands)) }
 
 // Execute runs the command that word names. handled reports whether the debugger has such a command.
 func (d *Debugger) Execute(word, argument string) (msg, problem string, handled bool) {
@@ -141,7 +141,7 @@ func findItem(text string, all []string, what string) (i int, problem string) {
 // Watch is a watched expression with its value at the cursor.
 type Watch struct {
 	Text, Value string
-	Fresh       bool // the last step changed it
+	HasChanged  bool // the last step changed it
 }
 
 // Watched returns the watched expressions with their values as of the last Update.
@@ -154,7 +154,7 @@ func (d *Debugger) Update() {
 	for _, x := range d.watches {
 		now := formatValueAt(x, at)
 		fresh := at.Parent != nil && formatValueAt(x, at.Parent) != now
-		d.values = append(d.values, Watch{Text: narrate.Clean(x.text), Value: narrate.Clean(now), Fresh: fresh})
+		d.values = append(d.values, Watch{Text: narrate.Clean(x.text), Value: narrate.Clean(now), HasChanged: fresh})
 	}
 }
 

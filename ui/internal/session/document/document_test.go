@@ -135,7 +135,7 @@ func TestNewStepsGoToRecordingsOnly(t *testing.T) {
 func TestTrimOnEarlierBranchIsSaved(t *testing.T) {
 	d, s := openFile(t, scenario+"back 3\ncrash A1\n")
 	s.CycleEndings(s.Endings(), 1)
-	s.Journal.SetTrim(2, len(s.Time.Line())-1)
+	s.Journal.SetTrim(2, len(s.Timeline.Line())-1)
 	want := s.History.Doc().Trim().Through.ID()
 	s.CycleEndings(s.Endings(), 1)
 	text, _ := save(t, d, s)
@@ -170,8 +170,8 @@ func TestRandomEditsOfScenariosSaveInPlace(t *testing.T) {
 		}
 		for _, text := range []string{"", "One.", "One.\nTwo.", ""} {
 			s.CycleEndings(s.Endings(), 1)
-			annotate(t, s, random.IntN(len(s.Time.Line())), script.Narrate, text)
-			annotate(t, s, random.IntN(len(s.Time.Line())), script.Chapter, strings.ReplaceAll(text, "\n", " "))
+			annotate(t, s, random.IntN(len(s.Timeline.Line())), script.Narrate, text)
+			annotate(t, s, random.IntN(len(s.Timeline.Line())), script.Chapter, strings.ReplaceAll(text, "\n", " "))
 		}
 		text, needsCopy := save(t, d, s)
 		if got, want := strings.Count(text, "\n#"), strings.Count(string(p.Source), "\n#"); needsCopy || got < want {

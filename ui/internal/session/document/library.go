@@ -75,16 +75,16 @@ func readList() []string {
 	return splitText(string(text))
 }
 
-// Saved returns the paths of the saved files that still exist, the latest first.
-func Saved() []string {
+// ListSaved returns the paths of the saved files that still exist, the latest first.
+func ListSaved() []string {
 	return slices.DeleteFunc(readList(), func(path string) bool {
 		info, err := os.Stat(path)
 		return err != nil || !info.Mode().IsRegular()
 	})
 }
 
-// Remember puts a file at the top of the list.
-func Remember(path string) error {
+// AddToSaved puts a file at the top of the list.
+func AddToSaved(path string) error {
 	path, err := filepath.Abs(path)
 	if err != nil {
 		return err
@@ -124,7 +124,7 @@ func Rename(path, name string) (string, error) {
 	if s, _, err := recfile.Read(renamed); err == nil && IsAutomatic(path) {
 		_ = userdata.Replace(renamed, userdata.Text(s.Print())) // with its edits applied; on failure the log is intact
 	}
-	return renamed, Remember(renamed)
+	return renamed, AddToSaved(renamed)
 }
 
 // isPartOfLongRecording reports whether a recording continues another, or is full enough to be continued.

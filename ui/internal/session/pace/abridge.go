@@ -154,7 +154,7 @@ func skip(stretch []*Step) {
 		st.Holds[0], st.Travel, st.slow = 0, 0, hold{}
 	}
 
-	skipped := narrate.Steps(len(stretch))
+	skipped := narrate.FormatSteps(len(stretch))
 	if failed := countFailed(last.Point) - countFailed(stretch[0].Point.Parent); failed > 0 {
 		skipped += ", with " + prose.Count(failed, "failed request", "failed requests")
 	}

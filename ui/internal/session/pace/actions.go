@@ -21,7 +21,7 @@ func DescribeAction(p *timeline.Point) string {
 	} else if p.Choice.Verb == engine.Assume {
 		kind = fault.Assumption
 	}
-	return narrate.Capital(kind.Verb) + " " + narrate.Clean(NameObject(p.Parent.State(), p.Choice))
+	return narrate.Capitalize(kind.Verb) + " " + narrate.Clean(NameObject(p.Parent.State(), p.Choice))
 }
 
 // NameAction returns the Action of one of the schedule's steps as a command, or "" if it has none.
@@ -30,7 +30,7 @@ func (s *Schedule) NameAction(st *Step) string {
 		return ""
 	}
 	if message, isDelay := strings.CutPrefix(st.Action, labelKeyPress(fault.Delay, "")); isDelay {
-		return narrate.Capital(fault.Delay.Verb) + message
+		return narrate.Capitalize(fault.Delay.Verb) + message
 	}
 
 	moves := s.first + slices.Index(s.steps, st)

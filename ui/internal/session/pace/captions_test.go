@@ -21,7 +21,7 @@ import (
 // recordCrash returns a cluster in which a host crashes after 14 seconds.
 func recordCrash(t *testing.T, protocol, host string, seed uint64) *session.Session {
 	t.Helper()
-	s, err := session.Play(protocol, "", seed, presets.Protocols())
+	s, err := session.OpenFreePlay(protocol, "", seed, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -76,14 +76,14 @@ func TestRunningTakeoverKeepsItsReason(t *testing.T) {
 	testenv.NeedLong(t, "it needs many runs to meet ten takeovers")
 	takeovers := 0
 	for _, seed := range []uint64{1, 3, 4, 8, 14, 15, 38, 47} {
-		s, err := session.Play("multi-paxos", "opening=none resend=open announce=false nacks=false servers="+strconv.Itoa(3+2*int(seed%2)), seed, presets.Protocols())
+		s, err := session.OpenFreePlay("multi-paxos", "opening=none resend=open announce=false nacks=false servers="+strconv.Itoa(3+2*int(seed%2)), seed, presets.Protocols())
 		if err != nil {
 			t.Fatal(err)
 		}
 		s.Journal.Start("test", "multi-paxos", nil)
 		s.Elapse(time.Duration(14+seed%24) * time.Second)
-		w := s.Time.Cursor().State()
-		leader := slices.IndexFunc(w.System().Nodes(), func(n engine.NodeSpec) bool { return outlook.Leads(w, n.ID) })
+		w := s.Timeline.Cursor().State()
+		leader := slices.IndexFunc(w.System().Nodes(), func(n engine.NodeSpec) bool { return outlook.ClaimsLeadership(w, n.ID) })
 		s.Execute("crash " + string(w.System().Nodes()[leader].ID))
 		s.Elapse(20 * time.Second)
 

@@ -22,7 +22,7 @@ func forEachStartCluster(t *testing.T, test func(t *testing.T, start func() *ses
 		t.Run(protocol, func(t *testing.T) {
 			for seed := range uint64(testenv.Pick(1, 10)) {
 				test(t, func() *session.Session {
-					s, err := session.Play(protocol, "", seed+1, presets.Protocols())
+					s, err := session.OpenFreePlay(protocol, "", seed+1, presets.Protocols())
 					if err != nil {
 						t.Fatal(err)
 					}
@@ -48,7 +48,7 @@ func TestClusterPassesNoStopUnderAnEarlierCaption(t *testing.T) {
 			}
 
 			shown[held.First] += frame
-			for _, m := range s.Moments.Line(s.Time.Cursor()) {
+			for _, m := range s.Moments.Line(s.Timeline.Cursor()) {
 				if m.IsStop() && m.First > held.First {
 					t.Fatalf("seed %d: the picture has passed %q under the caption %q", s.Sim.Seed, m.Headline, held.Headline)
 				}
@@ -56,9 +56,9 @@ func TestClusterPassesNoStopUnderAnEarlierCaption(t *testing.T) {
 		}
 
 		held, _ := pacer.Holding()
-		for _, m := range s.Moments.Line(s.Time.Cursor()) {
-			m = s.Moments.At(s.Time.Line()[m.Stop]) // as it was shown; stragglers may have joined it since
-			isOver := m.Stop < s.Time.Cursor().Step && (held == nil || held.First != m.First)
+		for _, m := range s.Moments.Line(s.Timeline.Cursor()) {
+			m = s.Moments.At(s.Timeline.Line()[m.Stop]) // as it was shown; stragglers may have joined it since
+			isOver := m.Stop < s.Timeline.Cursor().Step && (held == nil || held.First != m.First)
 			if want := min(m.Hold(), moments.ReadingTime(m.Headline)); isOver && shown[m.First] < want-frame {
 				t.Errorf("seed %d: %q is held for %v, want at least %v", s.Sim.Seed, m.Headline, shown[m.First], want)
 			}
@@ -97,7 +97,7 @@ func TestReplayPassesNoStopUnderAnEarlierCaption(t *testing.T) {
 }
 
 func TestClickerStopsAtEveryRequestAndRepeatsNoCaption(t *testing.T) {
-	s, err := session.Play("quorum", "", 1, presets.Protocols())
+	s, err := session.OpenFreePlay("quorum", "", 1, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -126,12 +126,12 @@ func TestPaxosDeliversItsFirstMessagePromptly(t *testing.T) {
 
 	waits := make([]time.Duration, seeds)
 	for i := range waits {
-		s, err := session.Play("paxos", "", uint64(i+1), presets.Protocols())
+		s, err := session.OpenFreePlay("paxos", "", uint64(i+1), presets.Protocols())
 		if err != nil {
 			t.Fatal(err)
 		}
 		pacer := pace.New(s, func(*engine.Message) (string, bool) { return "", false })
-		for ; !slices.ContainsFunc(s.Time.Line(), isDelivery); waits[i] += frame {
+		for ; !slices.ContainsFunc(s.Timeline.Line(), isDelivery); waits[i] += frame {
 			pacer.Elapse(frame, 1)
 		}
 	}
@@ -144,7 +144,7 @@ func TestPaxosDeliversItsFirstMessagePromptly(t *testing.T) {
 
 func TestReplayTellsTheUsersRequestsAndTheFirstOfEachKind(t *testing.T) {
 	for seed := range uint64(3) {
-		s, err := session.Play("quorum", "", seed+1, presets.Protocols())
+		s, err := session.OpenFreePlay("quorum", "", seed+1, presets.Protocols())
 		if err != nil {
 			t.Fatal(err)
 		}

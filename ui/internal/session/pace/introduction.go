@@ -140,7 +140,7 @@ func describeInputs(w *engine.World, actions []authorAction, requests []engine.C
 		first := requests[:min(len(requests), maxNamedRequests)]
 		names := prose.FormatEach(first, func(c engine.Choice) string { return whatif.Describe(w, c) })
 		if more := len(requests) - len(first); more > 0 {
-			names = append(names, narrate.Count(more)+" more")
+			names = append(names, narrate.FormatCount(more)+" more")
 		}
 		return madeRequests + ": " + prose.List(names)
 	}
@@ -198,7 +198,7 @@ func (a authorAction) nameObject(start *engine.World) string {
 		return "a message from " + protocol.NodeName(c.From) + " to " + protocol.NodeName(c.To)
 	}
 
-	w := rundoc.Open(&script.Script{Entries: a.before}, start).Saved().At.State()
+	w := rundoc.Open(&script.Script{Entries: a.before}, start).SavedPosition().At.State()
 	if resolved, err := w.Resolve(c); err == nil { // a line may abbreviate its message
 		c = resolved
 	}

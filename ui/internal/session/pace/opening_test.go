@@ -16,7 +16,7 @@ import (
 
 // listOpeningHolds returns the captions that an untouched store holds in its first 80 seconds.
 func listOpeningHolds(t *testing.T, settings string, seed uint64) (captions []string) {
-	s, err := session.Play("quorum", "opening=conflict "+settings, seed, presets.Protocols())
+	s, err := session.OpenFreePlay("quorum", "opening=conflict "+settings, seed, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}

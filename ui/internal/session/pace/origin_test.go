@@ -31,7 +31,7 @@ func recordWhatIf(t *testing.T, source *script.Script, name string) *script.Scri
 		t.Fatal(err)
 	}
 
-	w := s.Time.Cursor().State()
+	w := s.Timeline.Cursor().State()
 	for _, n := range w.System().Nodes() {
 		if w.Up(n.ID) && !w.System().Role(n.ID).Client {
 			for _, line := range []string{"crash " + string(w.System().HostOf(n.ID)), "> After."} {
@@ -43,7 +43,7 @@ func recordWhatIf(t *testing.T, source *script.Script, name string) *script.Scri
 		}
 	}
 
-	recording, err := script.Parse("test", []byte(s.Journal.Whole()))
+	recording, err := script.Parse("test", []byte(s.Journal.CompleteText()))
 	if err == nil {
 		recording, _, err = recfile.Resolve(recording)
 	}

@@ -25,13 +25,13 @@ type lookahead struct {
 // include the steps that the script has yet to play.
 func (p *Pacer) Outline() moments.Outline {
 	s := p.session
-	outline := s.Moments.Outline(s.Time)
-	outline.Drops = s.Inputs.ListDrops(s.Time.Line())
+	outline := s.Moments.Outline(s.Timeline)
+	outline.Drops = s.Inputs.ListDrops(s.Timeline.Line())
 	if step, ok := p.findUnansweredQuestion(); ok && !p.ShowsAnswers {
 		outline.Moments = withoutSpoilers(outline.Moments, step)
 	}
 
-	lastPlayed := s.Time.Line()[outline.End]
+	lastPlayed := s.Timeline.Line()[outline.End]
 	p.addPendingDelay(&outline, lastPlayed)
 	outline.Growing = p.isGrowing(lastPlayed)
 
@@ -67,14 +67,14 @@ func (p *Pacer) isGrowing(last *timeline.Point) bool {
 	// Off the script, new steps can come from the scheduler, from the user in the sandbox, or from a what-if,
 	// which adapts the rest of the script to the user's fault.
 	isDrivenByScheduler := last.Timing.Timed()
-	isSandbox := s.Free
+	isSandbox := s.InSandbox
 	return isDrivenByScheduler || isSandbox || s.Inputs.IsWhatIf(last)
 }
 
 // findUnansweredQuestion returns the first step, from the cursor on, at which the user has yet to answer a question.
 func (p *Pacer) findUnansweredQuestion() (step int, ok bool) {
 	s := p.session
-	at := s.Time.Cursor()
+	at := s.Timeline.Cursor()
 	if s.Lesson.HasOpenQuestion() {
 		return at.Step, true
 	}
@@ -95,7 +95,7 @@ func withoutSpoilers(all []*moments.Moment, questionStep int) []*moments.Moment 
 // currentForecast returns the forecast for the rest of the current line, or nil.
 func (p *Pacer) currentForecast() *moments.Forecast {
 	h, l := p.session.History, &p.lookahead
-	if l.end != h.LineEnd() || l.revision != h.Doc().Revision() || len(p.session.Time.Line()) == len(h.Line()) {
+	if l.end != h.LineEnd() || l.revision != h.Doc().Revision() || len(p.session.Timeline.Line()) == len(h.Line()) {
 		*l = lookahead{}
 	}
 	return l.forecast
@@ -105,7 +105,7 @@ func (p *Pacer) currentForecast() *moments.Forecast {
 // to a question.
 func (p *Pacer) LookAhead() {
 	s, l := p.session, &p.lookahead
-	line, shown := s.History.Line(), s.Time.Line()
+	line, shown := s.History.Line(), s.Timeline.Line()
 	p.currentForecast()
 	if l.end == nil && len(shown) < len(line) {
 		*l = lookahead{next: len(shown), end: s.History.LineEnd(), revision: s.History.Doc().Revision()}
@@ -116,13 +116,13 @@ func (p *Pacer) LookAhead() {
 
 	for n := 0; n < forecastSlice && p.IsLookingAhead(); n++ {
 		stop := line[l.next]
-		l.forecast.Add(stop.At, s.History.Doc().IsUsersDrop(stop.At), stop.Says)
+		l.forecast.Add(stop.At, s.History.Doc().IsUsersDrop(stop.At), stop.Entries)
 		l.next++
 	}
 }
 
 func asksSomething(stop rundoc.Stop) bool {
-	return slices.ContainsFunc(stop.Says, func(e *script.Entry) bool { return e.Kind == script.Ask || e.Kind == script.Try })
+	return slices.ContainsFunc(stop.Entries, func(e *script.Entry) bool { return e.Kind == script.Ask || e.Kind == script.Try })
 }
 
 // IsLookingAhead reports whether LookAhead has more to find.

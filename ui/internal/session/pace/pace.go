@@ -53,7 +53,7 @@ type moveMark struct {
 }
 
 func (p *Pacer) markAtCursor() moveMark {
-	at := p.session.Time.Cursor()
+	at := p.session.Timeline.Cursor()
 	return moveMark{at, p.session.Inputs.InstructionsAt(at).Delayed}
 }
 
@@ -61,7 +61,7 @@ func (p *Pacer) markAtCursor() moveMark {
 func (p *Pacer) Elapse(elapsed time.Duration, speed float64) (result action.Result, on bool) {
 	p.speed = speed
 	if speed > 1 {
-		defer p.Release()
+		defer p.EndHold()
 		return p.session.Elapse(time.Duration(float64(elapsed) * speed))
 	}
 
@@ -75,7 +75,7 @@ func (p *Pacer) Elapse(elapsed time.Duration, speed float64) (result action.Resu
 		if advance == 0 {
 			return action.Result{}, true
 		}
-	} else if p.hurriesAt(p.session.Time.Cursor()) {
+	} else if p.hurriesAt(p.session.Timeline.Cursor()) {
 		advance *= hurry
 	}
 	return p.session.ElapseUntil(time.Duration(float64(advance)*speed), p.visitCursor)
@@ -138,7 +138,7 @@ func (p *Pacer) visitCursor() bool {
 // findStepToTell returns the step at the cursor, unless a stop has come at the same instant. A queued request is issued
 // together with the step that frees its client, which may be a failure.
 func (p *Pacer) findStepToTell() *Step {
-	at := p.session.Time.Cursor()
+	at := p.session.Timeline.Cursor()
 	if at.Choice.Verb == engine.CallOp && p.seen.point != nil && at.Parent.Parent == p.seen.point {
 		if st := p.newStep(at.Parent, p.session.Moments.At(at.Parent)); p.captions.isHeld(st) {
 			return st
@@ -160,7 +160,7 @@ func (p *Pacer) stepAtCursor() *Step {
 func (p *Pacer) timedStepsAhead(yield func(*Step) bool) {
 	s := p.session
 	continuation := p.scheduledAfter
-	if s.Inputs.IsWhatIf(s.Time.Cursor()) && s.HasStepsToReplay() {
+	if s.Inputs.IsWhatIf(s.Timeline.Cursor()) && s.HasStepsToReplay() {
 		continuation = s.Inputs.StepsAfter
 	}
 
@@ -172,7 +172,7 @@ func (p *Pacer) timedStepsAhead(yield func(*Step) bool) {
 		}
 		return isDue
 	}
-	if endsAt(s.Time.Cursor()) {
+	if endsAt(s.Timeline.Cursor()) {
 		return
 	}
 
@@ -196,8 +196,8 @@ func (p *Pacer) timedStepsAhead(yield func(*Step) bool) {
 	}
 }
 
-// Release ends any hold. There will be none at the cursor, where the user has had time to read.
-func (p *Pacer) Release() {
+// EndHold ends any hold. There will be none at the cursor, where the user has had time to read.
+func (p *Pacer) EndHold() {
 	p.seen, p.isReleased = p.markAtCursor(), true
 	p.held, p.left = nil, 0
 }
@@ -205,7 +205,7 @@ func (p *Pacer) Release() {
 // Holding returns the moment whose caption is held and the part of the hold that is left, from 1
 // to 0. The moment is nil if there is no hold.
 func (p *Pacer) Holding() (m *moments.Moment, left float64) {
-	if p.left <= 0 || p.seen.point != p.session.Time.Cursor() {
+	if p.left <= 0 || p.seen.point != p.session.Timeline.Cursor() {
 		return nil, 0
 	}
 	return p.held, float64(p.left) / float64(p.hold.length())
@@ -226,7 +226,7 @@ func (p *Pacer) hurriesAt(at *timeline.Point) bool {
 // in a what-if.
 func (p *Pacer) StepInterval(speed float64) time.Duration {
 	interval := time.Duration(float64(untimedStep) / speed)
-	if m := p.stopAtCursor(); m != nil && speed <= 1 && p.session.Time.Cursor() != p.seen.point {
+	if m := p.stopAtCursor(); m != nil && speed <= 1 && p.session.Timeline.Cursor() != p.seen.point {
 		return max(interval, m.Hold())
 	}
 	return interval
@@ -234,7 +234,7 @@ func (p *Pacer) StepInterval(speed float64) time.Duration {
 
 // stopAtCursor returns the note or the key moment to stop for at the cursor, or nil.
 func (p *Pacer) stopAtCursor() *moments.Moment {
-	note := p.session.Moments.NoteAt(p.session.Script, p.session.Time.Cursor())
+	note := p.session.Moments.NoteAt(p.session.Script, p.session.Timeline.Cursor())
 	if note != nil {
 		return note
 	}
@@ -248,7 +248,7 @@ func (p *Pacer) stopAtCursor() *moments.Moment {
 // momentAtCursor returns the key moment whose Stop is the cursor, or nil. If the next step will merge
 // with it, that one is the stop.
 func (p *Pacer) momentAtCursor() *moments.Moment {
-	at := p.session.Time.Cursor()
+	at := p.session.Timeline.Cursor()
 	m := p.session.Moments.At(at)
 	if m == nil || m.Stop != at.Step {
 		return nil
@@ -277,7 +277,7 @@ func (p *Pacer) isAtRoutineStop() bool {
 
 // PreviousStop returns the step of the last stop before the cursor, or 0.
 func (p *Pacer) PreviousStop() int {
-	at := p.session.Time.Cursor().Step
+	at := p.session.Timeline.Cursor().Step
 	for _, m := range slices.Backward(p.Outline().Moments) {
 		if m.Stop < at && m.IsStop() {
 			return m.Stop
@@ -288,7 +288,7 @@ func (p *Pacer) PreviousStop() int {
 
 // NextStop returns the step of the first stop after the cursor, as far as the run is known.
 func (p *Pacer) NextStop() (step int, known bool) {
-	at := p.session.Time.Cursor().Step
+	at := p.session.Timeline.Cursor().Step
 	outline := p.Outline()
 	for _, m := range outline.Moments {
 		if m.Stop > at && m.IsStop() {
@@ -310,13 +310,13 @@ const routineStride = 60
 func (p *Pacer) PlayToNext() (result action.Result, found bool) {
 	s := p.session
 	for steps := range MaxSearchSteps {
-		before := s.Time.Cursor()
+		before := s.Timeline.Cursor()
 		if !s.HasStepsToReplay() && !s.IsTimed() {
 			return s.Step(), false // it only says that the run is over
 		}
 		result, on := s.Autoplay()
 		switch {
-		case s.Time.Cursor() == before:
+		case s.Timeline.Cursor() == before:
 			return result, false
 		case !on, p.stopAtCursor() != nil, steps >= routineStride && p.isAtRoutineStop():
 			return result, true

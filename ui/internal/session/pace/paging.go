@@ -43,7 +43,7 @@ func (p *Player) SeekMarker(by int) (problem action.Result, isFound bool) {
 	}
 
 	result := p.GoTo(to)
-	isViolation := result.Text == p.session.DescribeViolation(p.session.Time.Cursor()) // the status line keeps it in view
+	isViolation := result.Text == p.session.DescribeViolation(p.session.Timeline.Cursor()) // the status line keeps it in view
 	if result.Kind == action.Notice && !isViolation {
 		return result, false
 	}

@@ -42,7 +42,7 @@ func (p *Player) IsAtLastStep() bool { return p.Schedule.Step(p.at.Step+1) == ni
 
 // IsAtCursor reports whether the current step shows the session's cursor.
 func (p *Player) IsAtCursor() bool {
-	return p.Step() != nil && p.Tour.Stops[p.Schedule.first+p.at.Step].At == p.session.Time.Cursor()
+	return p.Step() != nil && p.Tour.Stops[p.Schedule.first+p.at.Step].At == p.session.Timeline.Cursor()
 }
 
 // ReadFraction returns the part of the time for the current step's note that has passed, from 0 to 1.
@@ -53,8 +53,8 @@ func (p *Player) ReadFraction() float64 {
 	return 1
 }
 
-// SkipRead skips a fraction of the time for the current step's note. With 1, it also skips the step's questions.
-func (p *Player) SkipRead(fraction float64) {
+// SkipReadingTime skips a fraction of the time for the current step's note. With 1, it also skips the step's questions.
+func (p *Player) SkipReadingTime(fraction float64) {
 	holds := p.Step().Holds
 	switch {
 	case fraction < 1:
@@ -64,9 +64,9 @@ func (p *Player) SkipRead(fraction float64) {
 	}
 }
 
-// FindCursor moves the player to the step of the schedule that shows the session's cursor, unless it is there.
+// MoveToCursor moves the player to the step of the schedule that shows the session's cursor, unless it is there.
 // It returns false if the schedule has no such step.
-func (p *Player) FindCursor() bool {
+func (p *Player) MoveToCursor() bool {
 	i := p.session.History.FindCursor(p.Tour) - p.Schedule.first
 	if i < 0 || p.Schedule.first+i > p.Schedule.last {
 		return false
@@ -134,7 +134,7 @@ func (p *Player) settleQuestions(phase int) {
 			p.session.Lesson.OpenDeferredQuestion()
 		} else {
 			p.session.Lesson.RevealCorrectAnswer()
-			p.session.Turn++
+			p.session.ViewVersion++
 		}
 	}
 }
@@ -150,7 +150,7 @@ func (p *Player) takeStep() (result action.Result, goesOn bool) {
 	}
 
 	// Autoplay pauses at a violated invariant and at each ending, but a replay goes on.
-	isViolation := s.DescribeViolation(s.Time.Cursor()) != ""
+	isViolation := s.DescribeViolation(s.Timeline.Cursor()) != ""
 	isAtEnding := result.Kind == action.RecordingOver || result.Kind == action.ScriptOver
 	return result, goesOn || ((isViolation || isAtEnding) && !p.IsInteractive)
 }

@@ -73,9 +73,9 @@ func (s *Schedule) glideLength(p Position) time.Duration {
 	return min(maxGlide, length)
 }
 
-// Glide returns the part of that movement which is still to come at a position, from 1 down to 0. It begins fast,
+// RemainingMotion returns the part of that movement which is still to come at a position, from 1 down to 0. It begins fast,
 // because the picture shows what the caption says only once the step's own message has arrived.
-func (s *Schedule) Glide(p Position) float64 {
+func (s *Schedule) RemainingMotion(p Position) float64 {
 	length := s.glideLength(p)
 	if p.Elapsed >= length {
 		return 0

@@ -46,7 +46,7 @@ func describeDeparture(p, left *timeline.Point) string {
 		return narrate.Clean(explain.NameMessage(w, delays[0])) + " is " + fault.Delay.Mark
 	}
 
-	node := narrate.OnScreen(w.System(), string(c.From))
+	node := narrate.WithDisplayNames(w.System(), string(c.From))
 	var clause string
 	switch c.Verb {
 	case engine.DeliverMsg:
@@ -63,14 +63,14 @@ func describeDeparture(p, left *timeline.Point) string {
 		request := append([]string{c.Kind}, w.Protocol().NamedCall(c.Kind, c.Args())...)
 		clause = node + " is asked to " + strings.Join(request, " ")
 	case engine.Assume:
-		clause = "we " + narrate.Line(w.Protocol(), c)
+		clause = "we " + narrate.FormatTypable(w.Protocol(), c)
 		if c.Key == engine.Wiped {
 			clause = node + " loses its disk"
 		}
 	case engine.PartitionHosts, engine.CutLink, engine.HealLink:
 		clause = whatif.Describe(w, c) + " happens"
 	default:
-		clause = "the next step is " + narrate.Line(w.Protocol(), c)
+		clause = "the next step is " + narrate.FormatTypable(w.Protocol(), c)
 	}
 	return narrate.Clean(clause)
 }
@@ -84,7 +84,7 @@ func AnnounceJump(d *rundoc.Doc, stop rundoc.Stop, after []rundoc.Stop) *script.
 
 	isHeading := func(e *script.Entry) bool { return moments.IsChapter(e) && stop.At.Timing.Timed() }
 	next := FindDeparture(d, after)
-	if slices.ContainsFunc(stop.Says, func(e *script.Entry) bool { return !isHeading(e) && e.Kind != script.Try }) {
+	if slices.ContainsFunc(stop.Entries, func(e *script.Entry) bool { return !isHeading(e) && e.Kind != script.Try }) {
 		next = nil
 	}
 

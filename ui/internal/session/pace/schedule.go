@@ -76,8 +76,8 @@ func (s *Schedule) WithoutPauses() *Schedule {
 	return hurried.From(0)
 }
 
-// Introduced returns the schedule of a replay, in which a recording begins with what its author has done.
-func (s *Schedule) Introduced() *Schedule {
+// WithIntroduction returns the schedule of a replay, in which a recording begins with what its author has done.
+func (s *Schedule) WithIntroduction() *Schedule {
 	replay := s.From(0)
 	replay.introduction = passingIntroduction
 	if replay.pauses {

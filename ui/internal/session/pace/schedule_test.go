@@ -17,7 +17,7 @@ import (
 // recordCluster returns a cluster that has run with message loss and a crash.
 func recordCluster(t *testing.T, protocol, host string) *session.Session {
 	t.Helper()
-	s, err := session.Play(protocol, "", 3, presets.Protocols())
+	s, err := session.OpenFreePlay(protocol, "", 3, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -40,7 +40,7 @@ func scheduleOf(t *testing.T, s *session.Session, h script.Head) *pace.Schedule 
 	if err != nil {
 		t.Fatal(err)
 	}
-	return pace.NewSchedule(rundoc.Open(snapshot, s.Time.Start().State()).Tour(rundoc.View{}))
+	return pace.NewSchedule(rundoc.Open(snapshot, s.Timeline.Start().State()).Tour(rundoc.View{}))
 }
 
 func TestEveryCaptionCanBeRead(t *testing.T) {
@@ -77,12 +77,12 @@ func TestLengthFollowsSpeedPausesAndNotes(t *testing.T) {
 
 func TestOnlyFaultsOfUserAreActions(t *testing.T) {
 	s := recordCluster(t, "paxos", "A1")
-	for s.Time.Cursor().World.InFlight() == 0 {
+	for s.Timeline.Cursor().World.InFlight() == 0 {
 		s.Execute("call P1 propose fig")
 		s.Elapse(100 * time.Millisecond)
 	}
 	s.Execute("restart A1")
-	m := s.Time.Cursor().World.Flight()[0].Message
+	m := s.Timeline.Cursor().World.Flight()[0].Message
 	s.Execute("drop " + string(m.From) + ">" + string(m.To) + " " + m.Kind)
 	var actions []string
 	for _, st := range scheduleOf(t, s, script.Head{}).Steps() {

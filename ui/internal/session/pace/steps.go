@@ -101,7 +101,7 @@ func (st *Step) hasProminentRule() bool {
 // changesLeader reports whether a node of the step's key moment becomes the leader, or steps down.
 func (st *Step) changesLeader() bool {
 	return slices.ContainsFunc(st.newMoment().Nodes, func(id engine.NodeID) bool {
-		return outlook.Leads(st.Point.Parent.State(), id) != outlook.Leads(st.Point.State(), id)
+		return outlook.ClaimsLeadership(st.Point.Parent.State(), id) != outlook.ClaimsLeadership(st.Point.State(), id)
 	})
 }
 
@@ -129,7 +129,7 @@ type stepReader struct {
 }
 
 func newStepReader(t *rundoc.Tour) *stepReader {
-	s := t.Script(rundoc.Form{Private: true})
+	s := t.Script(rundoc.ScriptOptions{Private: true})
 	has := func(kinds ...script.EntryKind) bool {
 		return slices.ContainsFunc(s.Entries, func(e script.Entry) bool { return slices.Contains(kinds, e.Kind) })
 	}
@@ -171,7 +171,7 @@ func (r *stepReader) newStep(i int) Step {
 		r.noteRequest(&st, stop.Author)
 	}
 
-	st.annotate(stop.Says, r.script)
+	st.annotate(stop.Entries, r.script)
 	r.addMarker(&st)
 	r.showNewDelay(&st, r.delaysAfter(i))
 	st.isHarmless = st.Action != "" && st.newMoment() != nil && st.newMoment().IsHarmless
@@ -197,7 +197,7 @@ func (r *stepReader) delaysAfter(i int) (delayed delay.Set) {
 		return delay.Set(stops[i+1].At.Timing.Delayed)
 	}
 
-	if saved := r.tour.Doc.Saved(); i+1 == len(stops) && saved.At == stops[i].At {
+	if saved := r.tour.Doc.SavedPosition(); i+1 == len(stops) && saved.At == stops[i].At {
 		for _, e := range recfile.OfKind(saved.Pending, script.Delay) {
 			delayed = delay.Set(e.Timing(saved.At).Delayed)
 		}

@@ -66,7 +66,7 @@ func (st *Step) has(kind script.EntryKind) bool {
 // isDecisive reports whether a step of a narrated script deserves a pause even without a note: it decides a
 // value, violates an invariant, or begins an important key moment.
 func (f *stopFinder) isDecisive(st *Step) bool {
-	if narrate.Climax(st.Point) {
+	if narrate.IsDecisionOrViolation(st.Point) {
 		return true
 	}
 
@@ -123,5 +123,5 @@ func (p *Player) StrideTo(index int) *Stride {
 func ClosesOnHistory(s *session.Session) bool {
 	choosesView := func(e script.Entry) bool { return e.Kind == script.Show && e.Text == "network" }
 	hasOwnView := s.Lesson.ShowsGrid() || slices.ContainsFunc(s.Script.Entries, choosesView)
-	return !hasOwnView && s.Script.Head.Lesson.Goal == "" && s.Time.Cursor().Step > 0
+	return !hasOwnView && s.Script.Head.Lesson.Goal == "" && s.Timeline.Cursor().Step > 0
 }

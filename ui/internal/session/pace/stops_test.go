@@ -94,9 +94,9 @@ func clickThrough(t *testing.T, session *session.Session) {
 	t.Helper()
 	player, pacer := pace.NewPlayer(lectureOf(t, session.Script), session), pace.New(session, nil)
 	isStop := func(st *pace.Step) bool { return st.IsStop }
-	for stop, ok := 0, player.FindCursor(); ok; stop, ok = player.FindStop(1, isStop) {
+	for stop, ok := 0, player.MoveToCursor(); ok; stop, ok = player.FindStop(1, isStop) {
 		player.GoTo(stop)
-		at := session.Time.Cursor()
+		at := session.Timeline.Cursor()
 		if !player.IsAtCursor() {
 			t.Fatalf("the run is at %s, want %s", at.ID(), player.Step().Point.ID())
 		}
@@ -114,7 +114,7 @@ func clickThrough(t *testing.T, session *session.Session) {
 		}
 	}
 	if !player.IsAtLastStep() {
-		t.Errorf("the clicker ends at %s, before the last step", session.Time.Cursor().ID())
+		t.Errorf("the clicker ends at %s, before the last step", session.Timeline.Cursor().ID())
 	}
 }
 
@@ -126,7 +126,7 @@ func walk(t *testing.T, seed uint64, undoes bool) *script.Script {
 	if seed%2 == 1 {
 		protocol, hosts = "quorum", []string{"A", "B", "C"}
 	}
-	s, err := session.Play(protocol, "", seed, presets.Protocols())
+	s, err := session.OpenFreePlay(protocol, "", seed, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -137,10 +137,10 @@ func walk(t *testing.T, seed uint64, undoes bool) *script.Script {
 		for range 3 + random.IntN(5) {
 			s.Step()
 		}
-		if host := hosts[random.IntN(3)]; undoes && s.Time.Cursor().World.InFlight() > 0 {
-			before := s.Time.Cursor()
+		if host := hosts[random.IntN(3)]; undoes && s.Timeline.Cursor().World.InFlight() > 0 {
+			before := s.Timeline.Cursor()
 			s.Execute("crash " + host)
-			if s.Time.Cursor() != before {
+			if s.Timeline.Cursor() != before {
 				s.Step()
 				s.Undo()
 			}
@@ -154,7 +154,7 @@ func walk(t *testing.T, seed uint64, undoes bool) *script.Script {
 			}
 			s.Lesson.RevealCorrectAnswer()
 		case 1:
-			s.Seek(s.Time.Cursor().Step - 2)
+			s.Seek(s.Timeline.Cursor().Step - 2)
 			s.Execute("partition " + hosts[i%3])
 		}
 	}

@@ -64,8 +64,8 @@ func newStride(session *session.Session, path []*Step, takeStep func() (action.R
 	s.request = s.findRequest(path)
 
 	// Only a picture in simulated time keeps to its caption. Any other shows each step that the stride takes.
-	at := session.Time.Cursor()
-	if m := session.Moments.AtRest(at); m != nil && m.Step == at.Step && at.Timing.Timed() {
+	at := session.Timeline.Cursor()
+	if m := session.Moments.AtPause(at); m != nil && m.Step == at.Step && at.Timing.Timed() {
 		s.origin = m
 	}
 	return s
@@ -116,7 +116,7 @@ func (s *Stride) finishLeg() {
 	}
 
 	// A forecast does not know of the requests that the user has queued. The stride ends at such a step.
-	isAsPlanned := s.session.Time.Cursor().Choice == s.legs[0].to.Choice
+	isAsPlanned := s.session.Timeline.Cursor().Choice == s.legs[0].to.Choice
 	s.legs = s.legs[1:]
 	if !goesOn || !isAsPlanned {
 		s.legs = nil
@@ -126,7 +126,7 @@ func (s *Stride) finishLeg() {
 // TellsRequest reports whether the stride has passed a request that replaces the text of the previous stop. A stride is
 // too short for any other text, and that of the next stop may answer a question.
 func (s *Stride) TellsRequest() bool {
-	return s.request != nil && s.session.Time.Cursor().Step >= s.request.Step
+	return s.request != nil && s.session.Timeline.Cursor().Step >= s.request.Step
 }
 
 // Caption returns the moment that the text tells: the request that the stride has passed, or else the moment of the
@@ -138,8 +138,8 @@ func (s *Stride) Caption() *moments.Moment {
 	return s.origin
 }
 
-// Glide is like Schedule.Glide, for the step that the stride has taken last.
-func (s *Stride) Glide() float64 {
+// RemainingMotion is like Schedule.RemainingMotion, for the step that the stride has taken last.
+func (s *Stride) RemainingMotion() float64 {
 	if len(s.legs) == 0 || s.legs[0].to.Timing.Timed() {
 		return 0
 	}

@@ -18,7 +18,7 @@ import (
 // is reported at the stop.
 func (p *Pacer) StrideInWhatIf() *Stride {
 	s := p.session
-	at := s.Time.Cursor()
+	at := s.Timeline.Cursor()
 	stops := stopFinder{hasNotes: true, last: s.Moments.AfterDelays(at, s.Inputs.InstructionsAt(at).Delayed)}
 
 	path, _ := p.findPath(s.Inputs.StepsAfter, MaxSearchSteps, stops.visit)
@@ -31,7 +31,7 @@ func (p *Pacer) StrideInWhatIf() *Stride {
 // StrideToKeyMoment returns the stride to the next stop of a cluster that runs by itself, or nil if none follows soon.
 func (p *Pacer) StrideToKeyMoment() *Stride {
 	s := p.session
-	if s.NextUnrevealedMove() != nil || s.Inputs.IsWhatIf(s.Time.Cursor()) || len(s.Queued()) > 0 {
+	if s.NextUnrevealedMove() != nil || s.Inputs.IsWhatIf(s.Timeline.Cursor()) || len(s.Queued()) > 0 {
 		return nil // the scheduler does not choose all steps
 	}
 
@@ -63,7 +63,7 @@ func (p *Pacer) scheduledAfter(from *timeline.Point) iter.Seq[*timeline.Point] {
 // are the rest of the current line, and then the steps that continuation yields after its end.
 func (p *Pacer) findPath(continuation stepSource, limit int, isStop func(previous, st, next *Step) bool) (path []*Step, found bool) {
 	// The step after a chapter's title or a question is a stop, even if the user has delayed a message in between.
-	previous := &Step{Point: p.session.Time.Cursor()}
+	previous := &Step{Point: p.session.Timeline.Cursor()}
 	for _, kind := range []script.EntryKind{script.Chapter, script.Ask} {
 		if p.session.Journal.Annotation(kind) != "" {
 			previous.Text = append(previous.Text, &script.Entry{Kind: kind})
@@ -108,7 +108,7 @@ func (p *Pacer) newStep(point *timeline.Point, latestMoment *moments.Moment) *St
 func (p *Pacer) stepsAhead(continuation stepSource) iter.Seq[*Step] {
 	s := p.session
 	return func(yield func(*Step) bool) {
-		forecast := s.Moments.NewForecast(s.Time.Cursor())
+		forecast := s.Moments.NewForecast(s.Timeline.Cursor())
 		var st *Step // it is complete once the next point shows which messages are delayed after it
 		add := func(point *timeline.Point) bool {
 			if st != nil {
@@ -122,8 +122,8 @@ func (p *Pacer) stepsAhead(continuation stepSource) iter.Seq[*Step] {
 			return true
 		}
 
-		line := s.Time.Line()
-		for _, point := range line[s.Time.Cursor().Step+1:] {
+		line := s.Timeline.Line()
+		for _, point := range line[s.Timeline.Cursor().Step+1:] {
 			if !add(point) {
 				return
 			}

@@ -205,7 +205,7 @@ func TestEveryScenarioQuestionIsShuffled(t *testing.T) {
 			text := strings.ToLower(q.entry.Answers[i].Text)
 			return one(strings.HasPrefix(text, "both") || strings.HasPrefix(text, "neither"))
 		}
-		want := narrate.Order("", q.entry)
+		want := narrate.ShuffleAnswers("", q.entry)
 		slices.SortStableFunc(want, func(a, b int) int { return rank(a) - rank(b) })
 		if got := quiz.Order(q.entry); !slices.Equal(got, want) {
 			t.Errorf("%s: %q has the order %v, want %v", q.source, q.entry.Text, got, want)

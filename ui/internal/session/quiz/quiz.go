@@ -66,7 +66,7 @@ var refersToOthers = regexp.MustCompile(`^(?i:both|neither)\b`)
 // shuffleOptions returns the fixed display order of a built-in question. Options that refer to the others come last.
 func shuffleOptions(q *script.Entry) []int {
 	var first, last []int
-	for _, i := range narrate.Order("", q) {
+	for _, i := range narrate.ShuffleAnswers("", q) {
 		if refersToOthers.MatchString(q.Answers[i].Text) {
 			last = append(last, i)
 		} else {

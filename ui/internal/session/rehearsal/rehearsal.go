@@ -108,7 +108,7 @@ func setUp(protocol string, c *playbook.Challenge, protocols script.Registry) (*
 		return nil, err
 	}
 
-	sess.Journal.StartAs(setup.Head, nil) // in memory, without a file
+	sess.Journal.StartWithHeader(setup.Head, nil) // in memory, without a file
 	if problem := sess.PlayTo(session.AtEnd); problem != "" {
 		return nil, errors.New(problem)
 	}
@@ -116,7 +116,7 @@ func setUp(protocol string, c *playbook.Challenge, protocols script.Registry) (*
 	sess.Sim.Seed = lectureSeed
 	sess.HandToScheduler() // the scheduler takes over from the script
 
-	r := &rehearsal{Session: sess, begin: sess.Time.Cursor().Step, hints: map[int]string{}}
+	r := &rehearsal{Session: sess, begin: sess.Timeline.Cursor().Step, hints: map[int]string{}}
 	return r, sess.Lesson.SetChallenge(withoutInstructions(c))
 }
 
@@ -134,7 +134,7 @@ func withoutInstructions(c *playbook.Challenge) *playbook.Challenge {
 // buildSetupScript returns the script that leads to the start of a challenge. Its cluster is the protocol's default
 // one, with the challenge's own settings (c.With).
 func buildSetupScript(protocol string, c *playbook.Challenge, protocols script.Registry) (*script.Script, error) {
-	cluster, err := session.Play(protocol, c.With, 0, protocols)
+	cluster, err := session.OpenFreePlay(protocol, c.With, 0, protocols)
 	if err != nil {
 		return nil, err
 	}
@@ -151,7 +151,7 @@ func buildSetupScript(protocol string, c *playbook.Challenge, protocols script.R
 // the cluster run. It records the hint at every step, and the steps at which it made a move.
 func (r *rehearsal) followHints() error {
 	for range maxLectureSteps {
-		status, step := r.Lesson.Challenge(), r.Time.Cursor().Step
+		status, step := r.Lesson.Challenge(), r.Timeline.Cursor().Step
 		r.hints[step] = status.Text
 		switch {
 		case status.Verdict == playbook.Met:
@@ -159,7 +159,7 @@ func (r *rehearsal) followHints() error {
 		case status.HasMove:
 			r.moves = append(r.moves, step)
 			r.Take(status.Move)
-			r.hints[step] = strings.TrimSpace(status.Text + " Next: " + prose.FirstSentences(session.Did(r.Time.Cursor()), 0))
+			r.hints[step] = strings.TrimSpace(status.Text + " Next: " + prose.FirstSentences(session.SummarizeStep(r.Timeline.Cursor()), 0))
 		default:
 			r.Autoplay()
 		}
@@ -169,11 +169,11 @@ func (r *rehearsal) followHints() error {
 
 // findStepBefore returns the step before the one after the setup that makes a condition true.
 func (r *rehearsal) findStepBefore(condition string) (int, error) {
-	x, err := script.Compile(condition, r.Time.Cursor().World.System())
+	x, err := script.Compile(condition, r.Timeline.Cursor().World.System())
 	if err != nil {
 		return 0, err
 	}
-	i := slices.IndexFunc(r.Time.Line()[r.begin+1:], func(p *timeline.Point) bool {
+	i := slices.IndexFunc(r.Timeline.Line()[r.begin+1:], func(p *timeline.Point) bool {
 		holds, _ := x.HoldsAt(p)
 		return holds
 	})
@@ -187,7 +187,7 @@ func (r *rehearsal) findStepBefore(condition string) (int, error) {
 // step, the end, and the other key moments. It leaves out the moment that comes last before a move or the
 // end, whose picture is still there, unless that moment is itself a move.
 func (r *rehearsal) findStops(predictStep, decidingStep int) []int {
-	end := r.Time.Cursor()
+	end := r.Timeline.Cursor()
 	pauses := append(slices.Clone(r.moves), end.Step)
 	stops := append([]int{r.begin, predictStep, decidingStep}, pauses...)
 	later := end.Step + 1 // the step of the next key moment
@@ -212,7 +212,7 @@ func (r *rehearsal) findStops(predictStep, decidingStep int) []int {
 // hint, if that differs from the hint at the previous stop. The question for the class and the final recap replace
 // the hints at their steps. decidingStep is the step that answers the question.
 func (r *rehearsal) narrate(d *playbook.Demonstration) (map[int]script.Entry, error) {
-	end := r.Time.Cursor()
+	end := r.Timeline.Cursor()
 	protocol := end.World.System().Protocol()
 	question, err := d.Predict.Entry(protocol)
 	if err != nil {

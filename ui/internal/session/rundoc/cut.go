@@ -40,8 +40,8 @@ func (d *Doc) countStepsFrom(p *timeline.Point) (kept, cut int) {
 	return kept, cut
 }
 
-// Status returns how the step to p is cut, or zero.
-func (d *Doc) Status(p *timeline.Point) script.Hiding { return d.visits[d.cuts[p]].hides() }
+// CutStatus returns how the step to p is cut, or zero.
+func (d *Doc) CutStatus(p *timeline.Point) script.Hiding { return d.visits[d.cuts[p]].hides() }
 
 // HasCuts reports whether any step is cut.
 func (d *Doc) HasCuts() bool { return len(d.cuts) > 0 }
@@ -56,8 +56,8 @@ func (d *Doc) Cut(p *timeline.Point, how script.Hiding) *Doc {
 	return next
 }
 
-// Keep restores the steps that lead to p.
-func (d *Doc) Keep(p *timeline.Point) *Doc {
+// Restore restores the steps that lead to p.
+func (d *Doc) Restore(p *timeline.Point) *Doc {
 	next := d.fork()
 	keep := script.Event{Entry: &script.Entry{Kind: script.Keep}, Point: p}
 	next.addOwn(&Visit{At: p, After: []script.Event{keep}}, script.Entry{Kind: script.Back})
@@ -105,7 +105,7 @@ func (d *Doc) restore(p *timeline.Point) {
 
 	// Repeating a wait is no redo. A fault may begin with a wait that advances the clocks, so the user can undo
 	// "wait, crash A1" and then take "wait, crash A2". The first crash must stay undone.
-	if undo := d.cuts[p]; d.Status(p) == script.Undone && p.Choice.Verb != engine.Wait {
+	if undo := d.cuts[p]; d.CutStatus(p) == script.Undone && p.Choice.Verb != engine.Wait {
 		for _, later := range d.subtree(p) {
 			if d.cuts[later] == undo {
 				delete(d.cuts, later)

@@ -45,8 +45,8 @@ type Position struct {
 // Visits returns all visits, with the cut ones. The caller must not modify the slice.
 func (d *Doc) Visits() []*Visit { return d.visits }
 
-// Saved returns the position that the file has.
-func (d *Doc) Saved() Position { return d.saved }
+// SavedPosition returns the position that the file has.
+func (d *Doc) SavedPosition() Position { return d.saved }
 
 // Revision counts the changes to what the Doc had before: edits, cuts and restorations. A new step is none.
 func (d *Doc) Revision() int { return d.revision }

@@ -87,9 +87,9 @@ func (e *Editor) LineEnd() *timeline.Point { return e.line[len(e.line)-1].At }
 func (e *Editor) TextAt(p *timeline.Point) []*script.Entry {
 	switch {
 	case p == e.cursor.At && e.revealed > 0:
-		return e.cursor.Says
+		return e.cursor.Entries
 	case p.Step < e.shown && e.line[p.Step].At == p:
-		return e.line[p.Step].Says
+		return e.line[p.Step].Entries
 	}
 
 	if v := e.doc.FirstVisit(p); v != nil && e.IsRevealed(v) {
@@ -231,7 +231,7 @@ func (e *Editor) setLine(t *Tour, i int) {
 func (e *Editor) listAnnotated() {
 	e.annotated = nil
 	for step, stop := range e.line {
-		if len(stop.Says) > 0 {
+		if len(stop.Entries) > 0 {
 			e.annotated = append(e.annotated, step)
 		}
 	}
@@ -288,8 +288,8 @@ func (e *Editor) GoTowards(p *timeline.Point, step int) {
 	e.Seek(step)
 }
 
-// HeadFor selects the line through a point that follows the cursor. The cursor stays at its visit.
-func (e *Editor) HeadFor(p *timeline.Point) {
+// SelectLineThrough selects the line through a point that follows the cursor. The cursor stays at its visit.
+func (e *Editor) SelectLineThrough(p *timeline.Point) {
 	if !e.isOnLine(p) {
 		e.chooseLine(p)
 		e.moveTo(e.cursor)
@@ -311,13 +311,13 @@ func (e *Editor) isOnLine(p *timeline.Point) bool {
 func (e *Editor) SelectLine(end *timeline.Point) {
 	e.GoTo(end)
 	if end != e.LineEnd() {
-		e.EndLine()
+		e.TruncateLine()
 	}
 	e.chosen = end
 }
 
-// EndLine makes the line end at the cursor, so that the next step is a new one. The later steps stay in the run.
-func (e *Editor) EndLine() {
+// TruncateLine makes the line end at the cursor, so that the next step is a new one. The later steps stay in the run.
+func (e *Editor) TruncateLine() {
 	e.cutLine()
 	e.mirror()
 }
@@ -353,8 +353,8 @@ func (e *Editor) findFileLine() (t *Tour, end int) {
 	return t, end
 }
 
-// Rejoin selects the file's line through the cursor, and reports whether there is one.
-func (e *Editor) Rejoin() bool {
+// RejoinFileLine selects the file's line through the cursor, and reports whether there is one.
+func (e *Editor) RejoinFileLine() bool {
 	t, end := e.findFileLine()
 	if t == nil {
 		return false

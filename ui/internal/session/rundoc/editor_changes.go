@@ -88,12 +88,12 @@ func haveSameRequests(a, b []script.Entry) bool {
 // extendLine makes a step from the cursor the end of the line, and moves there.
 func (e *Editor) extendLine(step *Visit) {
 	e.cutLine()
-	e.cursor = Stop{Visit: step, Says: step.Text()}
-	if len(e.cursor.Says) > 0 {
+	e.cursor = Stop{Visit: step, Entries: step.Text()}
+	if len(e.cursor.Entries) > 0 {
 		e.annotated = append(e.annotated, step.At.Step)
 	}
 	e.line = append(e.line, e.cursor)
-	e.EndLine()
+	e.TruncateLine()
 }
 
 // Undo takes back the step to p, which is on the line, and ends the line before it. If the user has taken that step since the
@@ -116,7 +116,7 @@ func (e *Editor) Undo(p *timeline.Point) (isKept bool) {
 	}
 
 	e.Seek(p.Step - 1)
-	e.EndLine()
+	e.TruncateLine()
 	e.log.moveTo(e.doc, Position{At: p.Parent})
 	return e.doc.Keeps(p)
 }
@@ -143,7 +143,7 @@ func (e *Editor) Remove(b *timeline.Branch) error {
 func (e *Editor) Restore(p *timeline.Point) {
 	if e.doc.IsCut(p) {
 		e.RevealRecording()
-		e.setDoc(e.doc.Keep(p))
+		e.setDoc(e.doc.Restore(p))
 	}
 }
 
@@ -165,7 +165,7 @@ func (e *Editor) refreshText() {
 
 	// A jump that gets its first text replaces the one that its line has shared.
 	e.cursor = e.refreshStop(e.cursor)
-	if len(e.cursor.Says) > 0 {
+	if len(e.cursor.Entries) > 0 {
 		e.line[e.cursor.At.Step] = e.cursor
 		e.line[e.cursor.At.Step].From = nil
 	}
@@ -179,10 +179,10 @@ func (e *Editor) refreshStop(stop Stop) Stop {
 	}
 
 	visits := stop.Visits()
-	stop.Says = nil
+	stop.Entries = nil
 	for i, v := range visits {
 		visits[i] = e.doc.visits[v.ID]
-		stop.Says = append(stop.Says, visits[i].Text()...)
+		stop.Entries = append(stop.Entries, visits[i].Text()...)
 	}
 	stop.Visit, stop.joined = visits[0], visits[1:]
 	return stop
@@ -192,8 +192,8 @@ func (e *Editor) refreshStop(stop Stop) Stop {
 func (e *Editor) SetText(text *script.Entry) {
 	e.beginEdit(e.cursor.At)
 	if text.Kind == script.Narrate {
-		recfile.MarkAddedParagraphs(text, e.cursor.Says)
-		text.Claims = findKeptClaims(text.Text, e.cursor.Says)
+		recfile.MarkAddedParagraphs(text, e.cursor.Entries)
+		text.Claims = findKeptClaims(text.Text, e.cursor.Entries)
 	}
 
 	// The first of the stop's visits that has such text gets the new one.
@@ -302,9 +302,9 @@ func (d *Doc) keptOr(p *timeline.Point) *timeline.Point {
 	return p
 }
 
-// ReadMore appends lines to the file, and reveals them. It is for a recording that is still being written, and that the user
+// AppendLines appends lines to the file, and reveals them. It is for a recording that is still being written, and that the user
 // has not changed.
-func (e *Editor) ReadMore(lines []byte) error {
+func (e *Editor) AppendLines(lines []byte) error {
 	if e.doc != e.opened {
 		return errors.New("the run has been changed")
 	}

@@ -10,8 +10,8 @@ import (
 	"synod/ui/internal/storage/recfile"
 )
 
-// Form says how a tour is written as a script. The zero value is for an audience, and ends with the last stop.
-type Form struct {
+// ScriptOptions says how a tour is written as a script. The zero value is for an audience, and ends with the last stop.
+type ScriptOptions struct {
 	Private    bool                    // keep the speaker's notes, the comments and the file's path
 	End        *timeline.Point         // selects the main line: a final jump leads as far along it as the tour goes
 	ShortSteps bool                    // name a message only by its ends and its kind where that identifies it
@@ -23,7 +23,7 @@ type Form struct {
 //
 // It is the one way in which a run becomes public. Unless the form is private, the result has nothing but what the tour
 // shows: no cut step, no text beyond the trim, no speaker's note, no comment and no path.
-func (t *Tour) Script(form Form) *script.Script {
+func (t *Tour) Script(form ScriptOptions) *script.Script {
 	d := t.Doc
 	w := &tourWriter{writer: newWriter(d.Start()), tour: t, form: form}
 	w.entries = make([]script.Entry, 0, len(t.Stops)) // entries are large, so growing the slice is costly
@@ -70,7 +70,7 @@ func (t *Tour) Script(form Form) *script.Script {
 type tourWriter struct {
 	*writer
 	tour   *Tour
-	form   Form
+	form   ScriptOptions
 	others map[int][]*script.Entry // by the index of a stop, the entries of visits that are no stops
 }
 
@@ -108,7 +108,7 @@ func (w *tourWriter) writeSetup() {
 	line := whole.lineTo(whole.Find(first.Visit))
 	heading := -1
 	for step, stop := range line {
-		if slices.ContainsFunc(stop.Says, isChapter) {
+		if slices.ContainsFunc(stop.Entries, isChapter) {
 			heading = step
 		}
 	}
@@ -119,7 +119,7 @@ func (w *tourWriter) writeSetup() {
 		}
 		for _, id := range d.visitsTo(stop.At) {
 			for _, ev := range d.visits[id].After {
-				isHeading := step == heading && slices.Contains(stop.Says, ev.Entry) && isChapter(ev.Entry) && recfile.HasHeadingsAt(d.source, stop.At)
+				isHeading := step == heading && slices.Contains(stop.Entries, ev.Entry) && isChapter(ev.Entry) && recfile.HasHeadingsAt(d.source, stop.At)
 				if isHeading || ev.Entry.Kind == script.Mark || ev.Entry.Kind == script.Unlock {
 					w.writeEntry(ev.Entry)
 				}

@@ -70,7 +70,7 @@ func describeStops(stops []Stop) string {
 		if stop.IsJump() {
 			word = "<" + word
 		}
-		for _, e := range stop.Says {
+		for _, e := range stop.Entries {
 			word += e.Text
 		}
 		words = append(words, word)
@@ -132,7 +132,7 @@ func TestMovingTheCursorKeepsTheDoc(t *testing.T) {
 	}
 
 	e.Seek(1)
-	if got := e.Cursor().Says[0].Text; got != "Charlie." {
+	if got := e.Cursor().Entries[0].Text; got != "Charlie." {
 		t.Errorf("going back in the second ending shows %q, want its own note", got)
 	}
 	if e.Doc() != opened {
@@ -163,7 +163,7 @@ func TestChangesLeaveTheEarlierDocIntact(t *testing.T) {
 	expectTour(t, d.Cut(first, script.Undone), "0 1Alpha.Charlie. 2 3Delta.")
 	expectTour(t, d.SetText(4, note), "0 1Alpha. 2 3Bravo. <1Echo. 2 3Delta.")
 	expectTour(t, d.SetTrim(NewTrim(2, 0, first)), "2 3Bravo.")
-	expectTour(t, d.Keep(d.Visits()[5].At), "0 1Alpha. 2 3Bravo. <1Charlie. 2Undone. <1 2 3Delta.")
+	expectTour(t, d.Restore(d.Visits()[5].At), "0 1Alpha. 2 3Bravo. <1Charlie. 2Undone. <1 2 3Delta.")
 	expectTour(t, d, wholeTour)
 }
 
@@ -254,7 +254,7 @@ func TestPublicScriptHasOnlyTheTour(t *testing.T) {
 	e := openText(t, recordingHeader+"end: 2\n---\n"+strings.Replace(twoEndings, "> Alpha.\n", "> Alpha.\n! Spoken.\n# Remark.\n", 1))
 	tour := e.Doc().Tour(View{})
 
-	public := tour.Script(Form{}).Print()
+	public := tour.Script(ScriptOptions{}).Print()
 	for _, private := range []string{"Spoken.", "Remark.", "crash A3", "Undone.", "Delta."} {
 		if strings.Contains(public, private) {
 			t.Errorf("got %q in\n%s", private, public)

@@ -114,7 +114,7 @@ func (d *Doc) isUneventful(v *Visit) bool {
 	p := v.At
 	isUntouched := len(d.visitsTo(p)) == 1 && v.Author == 0 && len(v.Inputs) == 0 && p.Timing.Timed()
 	hasEntry := slices.ContainsFunc(v.After, func(ev script.Event) bool { return ev.Entry.Kind != script.Comment })
-	return isUntouched && !hasEntry && narrate.Outcomes(p.Parent.State(), p.State()) == nil && !narrate.Climax(p)
+	return isUntouched && !hasEntry && narrate.Outcomes(p.Parent.State(), p.State()) == nil && !narrate.IsDecisionOrViolation(p)
 }
 
 // hasLaterSibling reports whether another kept branch forks beside p after the visit with a given ID.

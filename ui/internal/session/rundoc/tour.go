@@ -12,8 +12,8 @@ import (
 // Stop is a visit as an audience sees it.
 type Stop struct {
 	*Visit
-	Says []*script.Entry // the text of the visit, and of those that are joined to it
-	From *timeline.Point // where the tour jumps here from; nil after a step, and at its start
+	Entries []*script.Entry // the text of the visit, and of those that are joined to it
+	From    *timeline.Point // where the tour jumps here from; nil after a step, and at its start
 
 	joined  []*Visit // the later visits to its point that follow it directly in the tour
 	passEnd int      // the index of the last stop of its pass
@@ -59,7 +59,7 @@ func (d *Doc) Tour(view View) *Tour {
 	t := d.newTour(view)
 	if view.Verbatim {
 		for _, v := range d.visits {
-			t.add(Stop{Visit: v, Says: v.Text()})
+			t.add(Stop{Visit: v, Entries: v.Text()})
 		}
 	} else {
 		for _, v := range slices.Concat(d.joinContinuations(d.splitPasses(d.selectPoints(view)))...) {
@@ -81,11 +81,11 @@ func (d *Doc) newTour(view View) *Tour {
 func (t *Tour) joinOrAdd(v *Visit) {
 	last := len(t.Stops) - 1
 	if last < 0 || t.Stops[last].At != v.At {
-		t.add(Stop{Visit: v, Says: v.Text()})
+		t.add(Stop{Visit: v, Entries: v.Text()})
 		return
 	}
 
-	t.Stops[last].Says = append(t.Stops[last].Says, v.Text()...)
+	t.Stops[last].Entries = append(t.Stops[last].Entries, v.Text()...)
 	t.Stops[last].joined = append(t.Stops[last].joined, v)
 	t.byVisit[v.ID] = last
 }
@@ -219,10 +219,10 @@ func (t *Tour) lineTo(i int) []Stop {
 		if stop.IsJump() {
 			i = t.first[stop.point]
 		}
-		if stop.IsJump() && len(stop.Says) == 0 {
+		if stop.IsJump() && len(stop.Entries) == 0 {
 			stop = t.Stops[i]
 			if step+1 < len(line) && !recfile.HasHeadingsAt(t.Doc.source, stop.At) { // a title is that of the first visit's steps
-				stop.Says = slices.DeleteFunc(slices.Clone(stop.Says), func(e *script.Entry) bool { return e.Kind == script.Chapter })
+				stop.Entries = slices.DeleteFunc(slices.Clone(stop.Entries), func(e *script.Entry) bool { return e.Kind == script.Chapter })
 			}
 		}
 

@@ -18,7 +18,7 @@ func (d *Doc) TourLike(ofCopy *Tour, nameInCopy func(*timeline.Point) string) *T
 	rest := d.Tour(View{Untrimmed: true}).Stops
 	for _, copied := range ofCopy.Stops {
 		at := points[copied.At.ID()]
-		stop := Stop{Visit: d.FirstVisit(at), Says: copied.Says}
+		stop := Stop{Visit: d.FirstVisit(at), Entries: copied.Entries}
 		if i := slices.IndexFunc(rest, func(s Stop) bool { return s.At == at && s.IsJump() == copied.IsJump() }); i >= 0 {
 			stop, rest = rest[i], rest[i+1:]
 		}

@@ -23,8 +23,8 @@ const (
 	User
 )
 
-// Account records who has caused each step of a tree of runs, and what is still to come.
-type Account struct {
+// InputLog records who has caused each step of a tree of runs, and what is still to come.
+type InputLog struct {
 	// ContinuesScripts is set if a new fault turns a script into a what-if. Otherwise the fault leaves it. A what-if that
 	// the open file has goes on in either case.
 	ContinuesScripts bool
@@ -70,8 +70,8 @@ type forecast struct {
 }
 
 // NewAccount returns the account of a run that is at the start of its script.
-func NewAccount(start *timeline.Point) *Account {
-	return &Account{
+func NewAccount(start *timeline.Point) *InputLog {
+	return &InputLog{
 		steps:        map[*timeline.Point]stepRecord{start: {isInOpenFile: true}},
 		pending:      map[*timeline.Point]Pending{},
 		deferredKeys: map[*timeline.Point]string{},
@@ -79,10 +79,10 @@ func NewAccount(start *timeline.Point) *Account {
 }
 
 // AuthorOf returns who has caused the step to p.
-func (a *Account) AuthorOf(p *timeline.Point) Author { return a.steps[p].author }
+func (a *InputLog) AuthorOf(p *timeline.Point) Author { return a.steps[p].author }
 
 // ListDrops returns the steps of a line at which the user has dropped a message.
-func (a *Account) ListDrops(line []*timeline.Point) (steps []int) {
+func (a *InputLog) ListDrops(line []*timeline.Point) (steps []int) {
 	for _, p := range a.userSteps {
 		if p.Choice.Verb == engine.DropMsg && a.AuthorOf(p) == User && p.On(line) {
 			steps = append(steps, p.Step)
@@ -92,14 +92,14 @@ func (a *Account) ListDrops(line []*timeline.Point) (steps []int) {
 }
 
 // InvolvesUser reports whether the user has taken the step to p, or has delayed a message or queued a request before it.
-func (a *Account) InvolvesUser(p *timeline.Point) bool {
+func (a *InputLog) InvolvesUser(p *timeline.Point) bool {
 	record := a.steps[p]
 	return record.author == User || slices.ContainsFunc(record.inputs, recfile.IsByUser)
 }
 
 // StatedAuthor returns the author that a recording names for the step to p. It names the user, and the script where a
 // reader could take a fault for the user's.
-func (a *Account) StatedAuthor(p *timeline.Point) script.Author {
+func (a *InputLog) StatedAuthor(p *timeline.Point) script.Author {
 	author, isTimed := a.steps[p].author, p.Timing.Timed()
 	mayBeFault := isTimed && (p.Choice.Verb == engine.DropMsg || p.Choice.Verb == engine.FireTimer)
 
@@ -113,7 +113,7 @@ func (a *Account) StatedAuthor(p *timeline.Point) script.Author {
 }
 
 // EntriesFor returns the lines that a recording has for the step to p: its inputs and the step, with their authors.
-func (a *Account) EntriesFor(p *timeline.Point) []script.Entry {
+func (a *InputLog) EntriesFor(p *timeline.Point) []script.Entry {
 	record := a.steps[p]
 	entries := append(recfile.WithoutKind(record.inputs, script.Delay), script.EntriesFor(p)...)
 	for i, e := range entries {
@@ -127,10 +127,10 @@ func (a *Account) EntriesFor(p *timeline.Point) []script.Entry {
 }
 
 // IsScripted reports whether the step to p has been played from the open scenario or recording.
-func (a *Account) IsScripted(p *timeline.Point) bool { return a.steps[p].isInOpenFile }
+func (a *InputLog) IsScripted(p *timeline.Point) bool { return a.steps[p].isInOpenFile }
 
-// NotePlayed is like Note for a step of the open file. A step that the file repeats keeps its author, unless isStated.
-func (a *Account) NotePlayed(p *timeline.Point, author Author, isStated bool) (used []script.Entry) {
+// RecordPlayedStep is like RecordStep for a step of the open file. A step that the file repeats keeps its author, unless isStated.
+func (a *InputLog) RecordPlayedStep(p *timeline.Point, author Author, isStated bool) (used []script.Entry) {
 	// A file may delay a message, jump away, and later take a step from there without the delay. The delay stays
 	// pending, because the file may still end at that point.
 	if setAside := a.pending[p.Parent]; !RecordsDelays(p.Timing, setAside.Delays) {
@@ -159,12 +159,12 @@ func RecordsDelays(timing timeline.Timing, deliveries []engine.Choice) bool {
 	return true
 }
 
-// Note records who has taken the step to p, for undo and for comparisons. The step uses up the inputs that were pending
-// before it, and Note returns those that took effect.
+// RecordStep records who has taken the step to p, for undo and for comparisons. The step uses up the inputs that were pending
+// before it, and RecordStep returns those that took effect.
 //
 // If staysInWhatIf is set, the record also stores how far a what-if has got, so that the next step can continue it.
 // Otherwise its script is abandoned.
-func (a *Account) Note(p *timeline.Point, author Author, staysInWhatIf bool) (used []script.Entry) {
+func (a *InputLog) RecordStep(p *timeline.Point, author Author, staysInWhatIf bool) (used []script.Entry) {
 	// After a rewind, a step may be taken again. A step of the file or of the user keeps its author.
 	record := a.steps[p]
 	if !record.isInOpenFile && record.author != User {
@@ -182,7 +182,7 @@ func (a *Account) Note(p *timeline.Point, author Author, staysInWhatIf bool) (us
 
 // consumePending completes the record of the step to p with the inputs that were pending before it, and stores it. It
 // returns those that took effect.
-func (a *Account) consumePending(p *timeline.Point, record stepRecord, staysInWhatIf bool) (used []script.Entry) {
+func (a *InputLog) consumePending(p *timeline.Point, record stepRecord, staysInWhatIf bool) (used []script.Entry) {
 	pending := a.pending[p.Parent]
 	delete(a.pending, p.Parent)
 
@@ -269,7 +269,7 @@ func (record *stepRecord) advanceWhatIf(whatIf *Run, p *timeline.Point) {
 }
 
 // store saves the record of the step to p, and lists the step in a.userSteps if the user has had a part in it.
-func (a *Account) store(p *timeline.Point, record stepRecord) {
+func (a *InputLog) store(p *timeline.Point, record stepRecord) {
 	involvesUser := record.author == User || record.userDelays != nil
 	if involvesUser && !slices.Contains(a.userSteps, p) {
 		a.userSteps = append(a.userSteps, p)
@@ -285,10 +285,10 @@ func (a *Account) store(p *timeline.Point, record stepRecord) {
 }
 
 // PendingAt returns the user's actions at p that no step has recorded yet, such as delaying a message.
-func (a *Account) PendingAt(p *timeline.Point) Pending { return a.pending[p] }
+func (a *InputLog) PendingAt(p *timeline.Point) Pending { return a.pending[p] }
 
 // DiscardPendingAfter discards the pending inputs at all descendants of p, and returns those points in any order.
-func (a *Account) DiscardPendingAfter(p *timeline.Point) (points []*timeline.Point) {
+func (a *InputLog) DiscardPendingAfter(p *timeline.Point) (points []*timeline.Point) {
 	for later := range a.pending {
 		if later != p && p.LeadsTo(later) {
 			points = append(points, later)
@@ -300,14 +300,14 @@ func (a *Account) DiscardPendingAfter(p *timeline.Point) (points []*timeline.Poi
 
 // PendingBefore returns the user's actions that were pending when the step to p was taken, such as delaying
 // a message. It rebuilds them from the step's record.
-func (a *Account) PendingBefore(p *timeline.Point) Pending {
+func (a *InputLog) PendingBefore(p *timeline.Point) Pending {
 	s := a.steps[p]
 	return Pending{Lines: s.inputs, LatencyKey: p.Timing.Keyed, Delays: s.userDelays, NewWhatIf: s.startedWhatIf}
 }
 
 // actionsBetween returns the user's actions, such as delaying a message, between the point p and its successor next.
 // They are stored with the step to next. If next is nil, they are still pending at p.
-func (a *Account) actionsBetween(p, next *timeline.Point) Pending {
+func (a *InputLog) actionsBetween(p, next *timeline.Point) Pending {
 	if next == nil {
 		return a.PendingAt(p)
 	}
@@ -316,7 +316,7 @@ func (a *Account) actionsBetween(p, next *timeline.Point) Pending {
 
 // SetInputs replaces the inputs at p that no step has followed, and returns them with each delayed message named in
 // full. s is the scheduler of p's timeline.
-func (a *Account) SetInputs(s *sim.Sim, p *timeline.Point, lines []script.Entry, leavesScript bool) []script.Entry {
+func (a *InputLog) SetInputs(s *sim.Sim, p *timeline.Point, lines []script.Entry, leavesScript bool) []script.Entry {
 	pending := Pending{LatencyKey: a.pending[p].LatencyKey, LeavesScript: leavesScript}
 	for _, e := range lines {
 		switch e.Kind {
@@ -342,21 +342,21 @@ func (a *Account) SetInputs(s *sim.Sim, p *timeline.Point, lines []script.Entry,
 }
 
 // SetLatencyKey selects the table of random latencies for the steps after p, unless the run has one already.
-func (a *Account) SetLatencyKey(p *timeline.Point, key string) {
+func (a *InputLog) SetLatencyKey(p *timeline.Point, key string) {
 	pending := a.pending[p]
 	pending.LatencyKey = key
 	a.setPending(p, pending)
 }
 
 // SetDeferredKey stores the latency key that the step to p has deferred, or "".
-func (a *Account) SetDeferredKey(p *timeline.Point, key string) {
+func (a *InputLog) SetDeferredKey(p *timeline.Point, key string) {
 	if key != a.deferredKeys[p] {
 		a.deferredKeys[p] = key
 	}
 }
 
 // deferPlayedKey passes the key of a fault that the open file has undone on to its step to p, if that has none.
-func (a *Account) deferPlayedKey(p *timeline.Point) {
+func (a *InputLog) deferPlayedKey(p *timeline.Point) {
 	if p.Timing.Keyed != "" || !p.Timing.Timed() {
 		return
 	}
@@ -369,14 +369,14 @@ func (a *Account) deferPlayedKey(p *timeline.Point) {
 	a.SetDeferredKey(p, key)
 }
 
-func (a *Account) setPending(p *timeline.Point, pending Pending) {
+func (a *InputLog) setPending(p *timeline.Point, pending Pending) {
 	a.pending[p] = pending
 	a.forecast = forecast{} // the cached next step may no longer be right
 }
 
 // InstructionsAt returns the scheduler's instructions for a new step after p: those that are already in force,
 // plus those that the user has given at p, such as to delay a message.
-func (a *Account) InstructionsAt(p *timeline.Point) sim.Instructions {
+func (a *InputLog) InstructionsAt(p *timeline.Point) sim.Instructions {
 	instructions := sim.InstructionsAfter(p)
 	pending := a.pending[p]
 
@@ -391,24 +391,24 @@ func (a *Account) InstructionsAt(p *timeline.Point) sim.Instructions {
 }
 
 // whatIfAt returns the what-if that is about to start at p, or else the what-if that has led to p, or nil.
-func (a *Account) whatIfAt(p *timeline.Point) *Run {
+func (a *InputLog) whatIfAt(p *timeline.Point) *Run {
 	return cmp.Or(a.pending[p].rest, a.steps[p].whatIfAfter)
 }
 
 // IsWhatIf reports whether p is in a what-if, or after its end.
-func (a *Account) IsWhatIf(p *timeline.Point) bool {
+func (a *InputLog) IsWhatIf(p *timeline.Point) bool {
 	return a.pending[p].NewWhatIf != nil || a.HasFaultInWhatIf(p)
 }
 
 // HasFaultInWhatIf is like IsWhatIf, but ignores the inputs that are pending at p.
-func (a *Account) HasFaultInWhatIf(p *timeline.Point) bool {
+func (a *InputLog) HasFaultInWhatIf(p *timeline.Point) bool {
 	ongoing := a.steps[p].whatIfAfter
 	return ongoing != nil && ongoing.isDisturbed
 }
 
-// UndisturbedRest returns what the script of a what-if has left at p, if no fault of that what-if is in force. That is
+// RemainingScript returns what the script of a what-if has left at p, if no fault of that what-if is in force. That is
 // so when the user has undone them in a reopened run, whose file is not that script.
-func (a *Account) UndisturbedRest(p *timeline.Point) (whatIf script.Entry, ok bool) {
+func (a *InputLog) RemainingScript(p *timeline.Point) (whatIf script.Entry, ok bool) {
 	r := a.whatIfAt(p)
 	if r == nil || r.isDisturbed || a.pending[p].Delays != nil {
 		return whatIf, false
@@ -417,19 +417,19 @@ func (a *Account) UndisturbedRest(p *timeline.Point) (whatIf script.Entry, ok bo
 }
 
 // IsCutShort reports whether the what-if at p has kept only the first steps of its script.
-func (a *Account) IsCutShort(p *timeline.Point) bool {
+func (a *InputLog) IsCutShort(p *timeline.Point) bool {
 	r := a.whatIfAt(p)
 	return r != nil && len(r.script.steps) == recfile.MaxRest
 }
 
 // IsByWhatIf reports whether a what-if has taken the step to p.
-func (a *Account) IsByWhatIf(p *timeline.Point) bool {
+func (a *InputLog) IsByWhatIf(p *timeline.Point) bool {
 	record := a.steps[p]
 	return record.author == Script && record.whatIfAfter != nil
 }
 
-// Upcoming returns the next step of the what-if at p, without taking it. It returns false if there is none.
-func (a *Account) Upcoming(p *timeline.Point) (sim.Event, bool) {
+// PeekNextStep returns the next step of the what-if at p, without taking it. It returns false if there is none.
+func (a *InputLog) PeekNextStep(p *timeline.Point) (sim.Event, bool) {
 	r := a.whatIfAt(p)
 	if !r.isScriptActive() || (!a.IsWhatIf(p) && r.stepsLeft() == 0) { // an undisturbed script just ends
 		return sim.Event{}, false
@@ -441,9 +441,9 @@ func (a *Account) Upcoming(p *timeline.Point) (sim.Event, bool) {
 }
 
 // StepsAfter yields the steps that the what-if at p would take, as points outside the timeline.
-func (a *Account) StepsAfter(p *timeline.Point) iter.Seq[*timeline.Point] {
+func (a *InputLog) StepsAfter(p *timeline.Point) iter.Seq[*timeline.Point] {
 	return func(yield func(*timeline.Point) bool) {
-		if _, hasStep := a.Upcoming(p); !hasStep {
+		if _, hasStep := a.PeekNextStep(p); !hasStep {
 			return
 		}
 
@@ -456,7 +456,7 @@ func (a *Account) StepsAfter(p *timeline.Point) iter.Seq[*timeline.Point] {
 
 // forecastFrom plays one step on a copy of the what-if at p, which must exist. The result is cached, because
 // the screen asks for the next step in every frame.
-func (a *Account) forecastFrom(p *timeline.Point) *forecast {
+func (a *InputLog) forecastFrom(p *timeline.Point) *forecast {
 	f := &a.forecast
 	if f.from != p {
 		*f = forecast{from: p, whatIf: *a.whatIfAt(p)}
@@ -468,7 +468,7 @@ func (a *Account) forecastFrom(p *timeline.Point) *forecast {
 
 // DescribeSkipped returns a sentence about the script's requests, faults and repairs that the user's faults have made
 // impossible up to p, or "". If onlyLatest is set, it omits those that were skipped before the step to p.
-func (a *Account) DescribeSkipped(p *timeline.Point, onlyLatest bool) string {
+func (a *InputLog) DescribeSkipped(p *timeline.Point, onlyLatest bool) string {
 	skipped := a.skippedInputsAt(p) // oldest first
 	if !onlyLatest {
 		return describeSkipped(skipped)
@@ -482,7 +482,7 @@ func (a *Account) DescribeSkipped(p *timeline.Point, onlyLatest bool) string {
 }
 
 // DescribeRedirect returns a sentence if the step to p is a call of the script that avoids a crashed server, or "".
-func (a *Account) DescribeRedirect(p *timeline.Point) string {
+func (a *InputLog) DescribeRedirect(p *timeline.Point) string {
 	if whatIf := a.steps[p].whatIfAfter; whatIf != nil && whatIf.redirectStep == p.Step {
 		return whatIf.redirect
 	}
@@ -494,7 +494,7 @@ func (a *Account) DescribeRedirect(p *timeline.Point) string {
 //
 // Normally the list ends at p. If every remaining step of the script is impossible, p is the what-if's last point,
 // so the list covers the rest of the script too.
-func (a *Account) skippedInputsAt(p *timeline.Point) []*timeline.Point {
+func (a *InputLog) skippedInputsAt(p *timeline.Point) []*timeline.Point {
 	whatIf := a.steps[p].whatIfAfter
 	if whatIf == nil {
 		return nil
@@ -510,7 +510,7 @@ func (a *Account) skippedInputsAt(p *timeline.Point) []*timeline.Point {
 }
 
 // countSkippedBefore returns how many of the script's inputs the what-if at p had skipped before the step to p.
-func (a *Account) countSkippedBefore(p *timeline.Point) int {
+func (a *InputLog) countSkippedBefore(p *timeline.Point) int {
 	atParent := a.steps[p.Parent].whatIfAfter
 	startsNewWhatIf := a.steps[p].startedWhatIf != nil
 	if atParent == nil || startsNewWhatIf {

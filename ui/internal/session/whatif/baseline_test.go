@@ -38,7 +38,7 @@ func forEachEarlyFault(t *testing.T, config string, stride int, check func(name 
 	for seed := range cmp.Or(*seeds, testenv.Pick[uint64](1, 2)) {
 		alone := play(t, config, seed+1)
 		forward(alone, untouchedSteps)
-		line := alone.Time.Cursor().Line()
+		line := alone.Timeline.Cursor().Line()
 
 		for step, p := range line[:min(earlySteps, len(line))] {
 			for _, fault := range listFaultsAt(p.State()) {
@@ -55,8 +55,8 @@ func forEachEarlyFault(t *testing.T, config string, stride int, check func(name 
 				wantSameRequests(t, c)
 
 				baseline, _ := ends(c)
-				name := fmt.Sprintf("%s, seed %d, %q after step %d, compared at step %d", config, seed+1, fault, step, s.Time.Cursor().Step)
-				check(name, baseline, alone.Time.Cursor())
+				name := fmt.Sprintf("%s, seed %d, %q after step %d, compared at step %d", config, seed+1, fault, step, s.Timeline.Cursor().Step)
+				check(name, baseline, alone.Timeline.Cursor())
 			}
 		}
 	}

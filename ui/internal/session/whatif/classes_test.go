@@ -76,7 +76,7 @@ func TestCrashInAClassIsFollowedToItsResult(t *testing.T) {
 
 // findFirstEnding returns the point at which the script first ends or jumps back.
 func findFirstEnding(s *session.Session) *timeline.Point {
-	p := s.Time.Start()
+	p := s.Timeline.Start()
 	for len(p.Children()) > 0 {
 		p = p.Children()[0]
 	}
@@ -84,7 +84,7 @@ func findFirstEnding(s *session.Session) *timeline.Point {
 }
 
 func wantResultOfCrash(t *testing.T, s *session.Session, node engine.NodeID, scriptEnd *engine.World) {
-	before := s.Time.Cursor()
+	before := s.Timeline.Cursor()
 	name := fmt.Sprintf("crash of %s at step %d", node, before.Step)
 	s.ToggleCrash(node)
 	immediate := s.Inquiry.CompareWithoutFaults()
@@ -173,11 +173,11 @@ func TestScriptedRequestAvoidsACrashedCoordinatorIfAnotherCanServe(t *testing.T)
 	} {
 		s := openScenario(t, "one-put-one-get", "5")
 		do(t, s, faults)
-		for s.HasStepsToReplay() && s.Time.Cursor().Choice.Verb != engine.CallOp {
+		for s.HasStepsToReplay() && s.Timeline.Cursor().Choice.Verb != engine.CallOp {
 			s.Step()
 		}
 
-		call := s.Time.Cursor()
+		call := s.Timeline.Cursor()
 		_, server := call.Choice.SplitVia()
 		if got := s.Moments.At(call).Reason; (want == "") != (server == "dev2") || !strings.HasPrefix(got, want) {
 			t.Errorf("%s: got a call via %s and the reason %q, want %q", faults, server, got, want)

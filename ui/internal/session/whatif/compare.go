@@ -45,8 +45,8 @@ type Comparison struct {
 
 // Compare plays the user's run with and without the user's recent faults, and describes how the outcomes differ.
 // It returns nil if there is no fault before the cursor. It does not change the timeline.
-func (a *Account) Compare(s *sim.Sim, t *timeline.Timeline) *Comparison {
-	lastFault := a.Last(t).Compared()
+func (a *InputLog) Compare(s *sim.Sim, t *timeline.Timeline) *Comparison {
+	lastFault := a.LastIntervention(t).ComparedPoint()
 	if lastFault == nil {
 		return nil
 	}
@@ -92,9 +92,9 @@ func (x *experiment) playBothSides(h horizon) *runPair {
 	return runs
 }
 
-// WithSettings replays the user's run, from its start to end, on a cluster with other settings, and compares the
+// CompareWithSettings replays the user's run, from its start to end, on a cluster with other settings, and compares the
 // outcomes. otherStart is the initial point of that cluster. change names the difference, such as "r=2".
-func WithSettings(s *sim.Sim, otherStart, end *timeline.Point, change string) *Comparison {
+func CompareWithSettings(s *sim.Sim, otherStart, end *timeline.Point, change string) *Comparison {
 	// The user's steps become a script, which is played once on each cluster.
 	comparedPart := windowFromStart(end)
 	script := comparedPart.steps()

@@ -88,8 +88,8 @@ func walk(s *session.Session, random *rand.Rand) (log []string) {
 			log = append(log, "undo")
 			s.Undo()
 		case action == 9:
-			all := s.Time.Branches()
-			if b := all[random.IntN(len(all))]; s.Journal.ExplainWhyKept(b) == "" && !b.Points[0].On(s.Time.Line()) {
+			all := s.Timeline.Branches()
+			if b := all[random.IntN(len(all))]; s.Journal.ExplainWhyKept(b) == "" && !b.Points[0].On(s.Timeline.Line()) {
 				log = append(log, "remove "+b.Name)
 				s.Journal.Prune(b)
 			}
@@ -98,7 +98,7 @@ func walk(s *session.Session, random *rand.Rand) (log []string) {
 		}
 	}
 
-	s.Seek(len(s.Time.Line()) - 1)
+	s.Seek(len(s.Timeline.Line()) - 1)
 	return log
 }
 
@@ -107,7 +107,7 @@ func injectRandomFault(s *session.Session, random *rand.Rand) string {
 	verbs := []engine.Verb{engine.CrashHost, engine.DropMsg, engine.DupMsg, engine.RestartHost, engine.DeliverMsg, engine.DeliverMsg, engine.FireTimer}
 	verb := verbs[random.IntN(len(verbs))]
 	menu := engine.Menu{Crashes: engine.Any, Drops: engine.Any, Dups: engine.Any}
-	all := slices.DeleteFunc(s.Time.Cursor().World.Enabled(&menu, nil), func(c engine.Choice) bool { return c.Verb != verb })
+	all := slices.DeleteFunc(s.Timeline.Cursor().World.Enabled(&menu, nil), func(c engine.Choice) bool { return c.Verb != verb })
 	if len(all) == 0 || (verb == engine.FireTimer && !s.IsTimed()) {
 		return "nothing"
 	}
@@ -124,7 +124,7 @@ func injectRandomFault(s *session.Session, random *rand.Rand) string {
 // verdict of the comparison, and how the run goes on with and without an undo. It changes the session.
 func observe(s *session.Session, stepsBeforeUndo int) (facts []string) {
 	describe := func(when string) {
-		for _, p := range s.Time.Cursor().Line()[1 : s.Time.Cursor().Step+1] {
+		for _, p := range s.Timeline.Cursor().Line()[1 : s.Timeline.Cursor().Step+1] {
 			facts = append(facts, fmt.Sprintf("%s: step %d is %s #%x, by the user: %t, delayed: %s",
 				when, p.Step, p.Choice.Line(), p.State().Fingerprint(), s.Inputs.AuthorOf(p) == whatif.User, p.Timing.Delayed))
 		}
@@ -141,11 +141,11 @@ func observe(s *session.Session, stepsBeforeUndo int) (facts []string) {
 		facts = append(facts, fmt.Sprintf("%d faults: %s %s", len(c.Faults), c.Headline, c.Reason))
 	}
 
-	playTo(s, s.Time.Cursor().Step+stepsBeforeUndo)
+	playTo(s, s.Timeline.Cursor().Step+stepsBeforeUndo)
 	describe("after playing on")
 
 	s.Undo()
-	playTo(s, s.Time.Cursor().Step+6)
+	playTo(s, s.Timeline.Cursor().Step+6)
 	describe("after an undo")
 	return facts
 }
@@ -186,19 +186,19 @@ var copyPaths = map[string]func(t *testing.T, s *session.Session, source *script
 		return reopen(t, snapshotOfLine(t, reopen(t, snapshotOfLine(t, s).Script)).Script)
 	},
 	"replayed from the log": func(t *testing.T, s *session.Session, _ *script.Script) *session.Session {
-		log := parse(t, s.Journal.Whole())
-		recfile.EndAt(log, s.Time.Cursor().ID())
+		log := parse(t, s.Journal.CompleteText())
+		recfile.EndAt(log, s.Timeline.Cursor().ID())
 		return reopen(t, log)
 	},
 	"rewound before quitting": func(t *testing.T, s *session.Session, _ *script.Script) *session.Session {
-		end := s.Time.Cursor()
+		end := s.Timeline.Cursor()
 		if slices.ContainsFunc(end.Children(), func(p *timeline.Point) bool { return !s.Moments.IsHidden(p) }) {
 			return reopen(t, snapshotOfLine(t, s).Script) // the branch goes on beyond the user's line
 		}
 		s.History.LogPosition(rundoc.Position{At: end, Pending: s.Inputs.PendingAt(end).Lines})
 		s.History.LogPosition(rundoc.Position{At: end.Up((end.Step + 1) / 2)})
 
-		log := parse(t, s.Journal.Whole())
+		log := parse(t, s.Journal.CompleteText())
 		played, err := transcript.Play(log, presets.Protocols())
 		if err != nil {
 			t.Fatal(err)
@@ -213,17 +213,17 @@ var copyPaths = map[string]func(t *testing.T, s *session.Session, source *script
 	},
 	"resumed": func(t *testing.T, s *session.Session, source *script.Script) *session.Session {
 		s.History.LogCursor()
-		log := withoutComments(t, parse(t, s.Journal.Whole()))
+		log := withoutComments(t, parse(t, s.Journal.CompleteText()))
 		if source == nil {
 			return reopen(t, log)
 		}
 		resumed := open(t, session.SourceOf(log, source, "", presets.Protocols()), "")
-		resumed.Journal.Continue(log)
+		resumed.Journal.RestoreRecording(log)
 		return resumed
 	},
 	"trimmed": func(t *testing.T, s *session.Session, _ *script.Script) *session.Session {
 		r := snapshotOfLine(t, s)
-		return reopen(t, r.Doc.SetTrim(rundoc.NewTrim(r.End.Step/2, r.End.Step, r.End)).Tour(rundoc.View{}).Script(rundoc.Form{Private: true, End: r.End}))
+		return reopen(t, r.Doc.SetTrim(rundoc.NewTrim(r.End.Step/2, r.End.Step, r.End)).Tour(rundoc.View{}).Script(rundoc.ScriptOptions{Private: true, End: r.End}))
 	},
 	"linked": func(t *testing.T, s *session.Session, _ *script.Script) *session.Session {
 		address, omitted, err := clip.Link(snapshotOfLine(t, s), link.Contents{})
@@ -238,7 +238,7 @@ var copyPaths = map[string]func(t *testing.T, s *session.Session, source *script
 		return reopen(t, linked)
 	},
 	"as a branch beside the run": func(t *testing.T, s *session.Session, _ *script.Script) *session.Session {
-		second, err := s.Inquiry.OpenNamed(s.Time.Cursor().ID(), presets.Protocols())
+		second, err := s.Inquiry.OpenNamed(s.Timeline.Cursor().ID(), presets.Protocols())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -258,16 +258,16 @@ var copyPaths = map[string]func(t *testing.T, s *session.Session, source *script
 
 // reopenSecond opens the script of a second run that has the steps of s. The script ends with a step, so the inputs
 // after that are added.
-func reopenSecond(t *testing.T, second *session.Second, s *session.Session) *session.Session {
-	copied := second.ScriptTo(second.Run[s.Time.Cursor().Step])
-	copied.Entries = append(copied.Entries, s.Inputs.PendingAt(s.Time.Cursor()).Lines...)
+func reopenSecond(t *testing.T, second *session.SecondRun, s *session.Session) *session.Session {
+	copied := second.ScriptTo(second.Points[s.Timeline.Cursor().Step])
+	copied.Entries = append(copied.Entries, s.Inputs.PendingAt(s.Timeline.Cursor()).Lines...)
 	return reopen(t, copied)
 }
 
 // changeSettings does what the setup form does.
 func changeSettings(t *testing.T, s *session.Session, overrides string) *session.Session {
 	t.Helper()
-	config, err := script.Changed(s.Time.Cursor().World.System(), overrides)
+	config, err := script.Changed(s.Timeline.Cursor().World.System(), overrides)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -284,7 +284,7 @@ func openVariant(t *testing.T, v *session.Variant, s *session.Session) *session.
 	if err != nil {
 		t.Fatal(err)
 	}
-	changed.Lesson.Hushed = true
+	changed.Lesson.MutesViolations = true
 	changed.Journal.Start("test", "", nil)
 	changed.Journal.Resume(v, s)
 	return changed
@@ -329,7 +329,7 @@ func wantSameBehaviour(t *testing.T, path string, copied, original *session.Sess
 	}
 
 	// A copy also has the steps that the run took by itself before the user rewound it. Playing on must agree with them.
-	copied.Seek(min(copied.Time.Cursor().Step, end))
+	copied.Seek(min(copied.Timeline.Cursor().Step, end))
 
 	text := copied.Script.Print()
 	if copied.Inquiry.OriginalScript() != copied.Script {
@@ -359,7 +359,7 @@ func TestCopyBehavesAsTheRunDid(t *testing.T) {
 			if s.LastIntervention().Noun == "" && source != nil {
 				return // the copy of a script has the whole script
 			}
-			end := s.Time.Cursor().Step
+			end := s.Timeline.Cursor().Step
 			wantSameBehaviour(t, path, copyOf(t, s, source), s, end, want, seed, log)
 		}
 	})
@@ -381,7 +381,7 @@ func TestFileSavedInPlaceBehavesAsTheRunDid(t *testing.T) {
 
 		copied := reopen(t, after)
 		copied.Sim.Settings = s.Sim.Settings
-		end := s.Time.Cursor().Step
+		end := s.Timeline.Cursor().Step
 		wantSameBehaviour(t, "saved in place", copied, s, end, observe(s, int(seed%2*8)), seed, log)
 	})
 }

@@ -24,7 +24,7 @@ type Fault struct {
 // experiment is a part of the user's run, taken apart into an origin and inputs, so that it can be played again
 // with any subset of the faults.
 type experiment struct {
-	account *Account
+	account *InputLog
 	window  window
 	origin  Run // at the start of the window
 
@@ -46,7 +46,7 @@ type experiment struct {
 
 // newExperiment takes a window of the user's run apart into a start state and inputs, so that it can
 // be played again with fewer faults.
-func newExperiment(a *Account, s *sim.Sim, w window) *experiment {
+func newExperiment(a *InputLog, s *sim.Sim, w window) *experiment {
 	x := &experiment{account: a, window: w, currentSettings: s.Settings, currentConditions: s.Conditions()}
 	x.origin = a.originOf(x.window, s)
 	x.collectInputs()

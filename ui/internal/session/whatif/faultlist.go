@@ -18,7 +18,7 @@ import (
 
 // ListFaults returns the faults and assumptions that lead to end, in order and without their repairs. It includes those
 // of a script and of random loss. They have no Name; see Fault.Clause.
-func (a *Account) ListFaults(end *timeline.Point) (faults []Fault) {
+func (a *InputLog) ListFaults(end *timeline.Point) (faults []Fault) {
 	addDelays := func(before *timeline.Point, deliveries []engine.Choice) {
 		for _, c := range deliveries {
 			faults = append(faults, Fault{Choice: c, Before: before, IsByUser: true})
@@ -36,7 +36,7 @@ func (a *Account) ListFaults(end *timeline.Point) (faults []Fault) {
 }
 
 // isFaultStep reports whether the step to p is a fault or an assumption of the user's, or a fault of a script or the network.
-func (a *Account) isFaultStep(p *timeline.Point) bool {
+func (a *InputLog) isFaultStep(p *timeline.Point) bool {
 	switch c := p.Choice; {
 	case isRepair(c):
 		return false
@@ -49,7 +49,7 @@ func (a *Account) isFaultStep(p *timeline.Point) bool {
 	return recfile.IsEvidentFault(p.Choice, p.Timing.Timed()) || p.Choice.Verb == engine.AdvanceClock
 }
 
-func (a *Account) isUsersAssumption(p *timeline.Point) bool {
+func (a *InputLog) isUsersAssumption(p *timeline.Point) bool {
 	return p.Choice.Verb == engine.Assume && a.AuthorOf(p) == User
 }
 

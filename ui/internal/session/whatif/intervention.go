@@ -27,8 +27,8 @@ type Intervention struct {
 	wipe *timeline.Point // the last one, or nil; see isWipe
 }
 
-// Compared returns the point that a comparison is about: the last fault or wipe, or nil.
-func (i Intervention) Compared() *timeline.Point {
+// ComparedPoint returns the point that a comparison is about: the last fault or wipe, or nil.
+func (i Intervention) ComparedPoint() *timeline.Point {
 	if i.wipe != nil && (i.Fault == nil || i.wipe.Step > i.Fault.Step) {
 		return i.wipe
 	}
@@ -65,7 +65,7 @@ func isRepair(c engine.Choice) bool { return fault.Of(c.Verb).IsRepair() }
 
 // userStepsSinceWhatIfStart returns the steps on a line in which the user has had a part, in order. If what-ifs start on the
 // line, the list begins with the latest start, because a what-if takes all earlier steps as given.
-func (a *Account) userStepsSinceWhatIfStart(line []*timeline.Point) (steps []*timeline.Point) {
+func (a *InputLog) userStepsSinceWhatIfStart(line []*timeline.Point) (steps []*timeline.Point) {
 	for _, p := range a.userSteps {
 		if p.On(line) {
 			steps = append(steps, p)
@@ -81,8 +81,8 @@ func (a *Account) userStepsSinceWhatIfStart(line []*timeline.Point) (steps []*ti
 	return steps
 }
 
-// Last returns the user's last fault or request on the way to the cursor, which is the action that undo takes back.
-func (a *Account) Last(t *timeline.Timeline) Intervention {
+// LastIntervention returns the user's last fault or request on the way to the cursor, which is the action that undo takes back.
+func (a *InputLog) LastIntervention(t *timeline.Timeline) Intervention {
 	last := a.lastApplied(t)
 	queue := a.Queued(t)
 	if len(queue) == 0 {
@@ -114,7 +114,7 @@ func (i Intervention) followedBy(c engine.Choice) Intervention {
 
 // lastApplied returns the user's last intervention up to the cursor: a fault, a repair, a request that has been
 // sent, or the delay of a message. It returns the zero Intervention if there is none.
-func (a *Account) lastApplied(t *timeline.Timeline) Intervention {
+func (a *InputLog) lastApplied(t *timeline.Timeline) Intervention {
 	cursor, next := t.Cursor(), t.Next()
 	upToCursor := t.Line()[:cursor.Step+1]
 
@@ -135,7 +135,7 @@ func (a *Account) lastApplied(t *timeline.Timeline) Intervention {
 
 // lastOnLine returns the user's last intervention on a line of steps, since the start of the what-if. It visits the
 // user's steps in order. Each intervention replaces the previous one, but carries over the running count of faults.
-func (a *Account) lastOnLine(line []*timeline.Point) (last Intervention) {
+func (a *InputLog) lastOnLine(line []*timeline.Point) (last Intervention) {
 	for _, p := range a.userStepsSinceWhatIfStart(line) {
 		// The user has delayed messages just before the step, or has taken the step, or both.
 		record := a.steps[p]
@@ -225,7 +225,7 @@ func Describe(w *engine.World, c engine.Choice) string {
 	case isWipe(c):
 		return "the loss of " + recap.NameNode(w, c.From) + "'s disk"
 	case c.Verb == engine.Assume:
-		return "the state “" + narrate.OnScreen(w.System(), string(c.From)+" "+c.Key) + "”"
+		return "the state “" + narrate.WithDisplayNames(w.System(), string(c.From)+" "+c.Key) + "”"
 	case c.Verb == engine.CutLink && c.N == engine.OneWay:
 		return phrase + " from " + recap.NameNode(w, c.From) + " to " + recap.NameNode(w, c.To)
 	case c.To != "": // "the cut between A and B"

@@ -294,7 +294,7 @@ func findUsualSymptoms(t *testing.T, config string) map[string]bool {
 		for seed := range uint64(4) {
 			s := play(t, config, seed+1)
 			forward(s, 900)
-			for symptom := range listSymptoms(s.Time.Cursor()) {
+			for symptom := range listSymptoms(s.Timeline.Cursor()) {
 				usualSymptoms[config][symptom] = strings.HasPrefix(symptom, "order") || strings.HasPrefix(symptom, "twice")
 			}
 		}

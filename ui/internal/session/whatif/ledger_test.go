@@ -45,7 +45,7 @@ func forEachExperiment(t *testing.T, check func(t *testing.T, c *whatif.Comparis
 
 // playUntilBusy plays to a random step at which a request is open.
 func playUntilBusy(s *session.Session, random *rand.Rand) {
-	isBusy := func() bool { return len(s.Time.Cursor().World.History().AllPending()) > 0 }
+	isBusy := func() bool { return len(s.Timeline.Cursor().World.History().AllPending()) > 0 }
 	for i := 0; i < 200 && !isBusy(); i++ {
 		s.Step()
 	}
@@ -57,10 +57,10 @@ func playUntilBusy(s *session.Session, random *rand.Rand) {
 
 // disturbRequest drops or delays a message in flight, or crashes or isolates one of its ends.
 func disturbRequest(s *session.Session, random *rand.Rand) {
-	for i := 0; i < 50 && len(s.Time.Cursor().World.Flight()) == 0; i++ {
+	for i := 0; i < 50 && len(s.Timeline.Cursor().World.Flight()) == 0; i++ {
 		s.Step()
 	}
-	w := s.Time.Cursor().World
+	w := s.Timeline.Cursor().World
 	if len(w.Flight()) == 0 {
 		return
 	}
@@ -292,7 +292,7 @@ func TestCrashOfABystanderIsNeverBlamed(t *testing.T) {
 		random := rand.New(rand.NewPCG(seed, 2))
 		s := play(t, "quorum nodes=5", seed)
 		forward(s, 1+random.IntN(3))
-		if first := s.Time.Cursor().World.History().Ops()[0]; slices.Contains(first.Args, "dev1") {
+		if first := s.Timeline.Cursor().World.History().Ops()[0]; slices.Contains(first.Args, "dev1") {
 			continue // A coordinates the first request
 		}
 
@@ -334,9 +334,9 @@ func TestLedgerTellsTwoWritesOfOneValueApart(t *testing.T) {
 
 func findLeader(t testing.TB, s *session.Session) engine.NodeID {
 	t.Helper()
-	w := s.Time.Cursor().World
+	w := s.Timeline.Cursor().World
 	for _, n := range w.System().Nodes() {
-		if outlook.Leads(w, n.ID) {
+		if outlook.ClaimsLeadership(w, n.ID) {
 			return n.ID
 		}
 	}
@@ -362,11 +362,11 @@ func BenchmarkThreeFaultsAfter6000Steps(b *testing.B) {
 	for _, config := range []string{"quorum", "raft", "multi-paxos", "zookeeper", "hdfs steady=true"} {
 		b.Run(config, func(b *testing.B) {
 			s := play(b, config, 1)
-			for s.Time.Cursor().Step < 6000 {
+			for s.Timeline.Cursor().Step < 6000 {
 				s.Elapse(time.Minute)
 			}
-			if history.Exists(s.Time.Cursor().World.System()) {
-				history.Prepare(s.Time.Cursor()) // as the screen does during play
+			if history.Exists(s.Timeline.Cursor().World.System()) {
+				history.Prepare(s.Timeline.Cursor()) // as the screen does during play
 			}
 
 			random := rand.New(rand.NewPCG(1, 1))

@@ -17,7 +17,7 @@ func TestVerdictOnLostVotesAndFailedReads(t *testing.T) {
 		{"paxos", "-persist-vote", choose + "crash A1; restart A1", "oak is chosen", "second value"},
 		{"quorum", "", "crash dev2; crash dev3; call c1 get door via dev1", "R = 2", "W = 2"},
 	} {
-		s, err := session.Play(c.protocol, c.settings, 1, presets.Protocols())
+		s, err := session.OpenFreePlay(c.protocol, c.settings, 1, presets.Protocols())
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -35,7 +35,7 @@ func open(t testing.TB, source *script.Script, name string) *session.Session {
 		t.Fatal(err)
 	}
 	s.Inputs.ContinuesScripts = true
-	s.Lesson.Hushed = true
+	s.Lesson.MutesViolations = true
 	s.Journal.Start("test", name, nil)
 	s.Begin()
 	return s
@@ -90,11 +90,11 @@ func injectFaults(s *session.Session, random *rand.Rand, n int) {
 	for tries := 0; n > 0 && tries < 40; tries++ {
 		verb := verbs[random.IntN(len(verbs))]
 		next, _ := s.NextChoice()
-		faults := slices.DeleteFunc(s.Time.Cursor().World.Enabled(&menu, nil), func(c engine.Choice) bool { return c.Verb != verb || c == next })
+		faults := slices.DeleteFunc(s.Timeline.Cursor().World.Enabled(&menu, nil), func(c engine.Choice) bool { return c.Verb != verb || c == next })
 		if len(faults) == 0 {
 			continue
 		}
-		if c := faults[random.IntN(len(faults))]; verb != engine.DeliverMsg || delay.After(s.Time.Cursor()).Has(c) {
+		if c := faults[random.IntN(len(faults))]; verb != engine.DeliverMsg || delay.After(s.Timeline.Cursor()).Has(c) {
 			s.Take(c)
 		} else if s.Delay(c) != nil {
 			continue
@@ -108,13 +108,13 @@ func injectFaults(s *session.Session, random *rand.Rand, n int) {
 
 // playTo plays on to a step, with the scheduler once the script goes back or ends.
 func playTo(s *session.Session, step int) *timeline.Point {
-	for range step - s.Time.Cursor().Step {
+	for range step - s.Timeline.Cursor().Step {
 		if _, ok := s.NextChoice(); !ok {
 			s.HandToScheduler()
 		}
 		s.Step()
 	}
-	return s.Time.Cursor()
+	return s.Timeline.Cursor()
 }
 
 func wantSameRun(t *testing.T, what string, got, want *timeline.Point) {
@@ -168,7 +168,7 @@ func TestSidesGetTheSameRequestsAndEndAsPlayingOnAndUndoingDo(t *testing.T) {
 		}
 
 		without, with := ends(c)
-		hasAutomaticClients := s.Sim.Clients && !s.Inputs.IsWhatIf(s.Time.Cursor())
+		hasAutomaticClients := s.Sim.Clients && !s.Inputs.IsWhatIf(s.Timeline.Cursor())
 		wantSameRunUpToCall(t, "playing on", playTo(s, with.Step), with)
 
 		for s.LastIntervention().Noun != "" {
@@ -197,7 +197,7 @@ func TestComparisonSurvivesSaving(t *testing.T) {
 		reopened := open(t, saved, "")
 		reopened.PlayTo(session.AtEnd)
 		if recfile.IsTrimmed(&saved.Head) { // the file ends on the branch of its trim, which an earlier fault has left
-			reopened.Jump(recfile.PointLike(reopened.Time.Start(), s.Time.Cursor()))
+			reopened.Jump(recfile.PointLike(reopened.Timeline.Start(), s.Timeline.Cursor()))
 		}
 		reopened.Sim.Settings = s.Sim.Settings
 		got := reopened.Inquiry.CompareWithoutFaults()
@@ -211,16 +211,16 @@ func TestDroppingAMessageWithoutEffectChangesNoOutcome(t *testing.T) {
 	dropped := 0
 	forEachRun(t, func(t *testing.T, begin func() *session.Session, random *rand.Rand) {
 		s := begin()
-		if s.Time.Cursor().World.System().Config().Network != engine.Bag {
+		if s.Timeline.Cursor().World.System().Config().Network != engine.Bag {
 			return
 		}
 		injectFaults(s, random, random.IntN(4))
-		from := s.Time.Cursor().Step
-		for _, ok := s.NextChoice(); ok && s.Time.Cursor().Step < from+150; _, ok = s.NextChoice() {
+		from := s.Timeline.Cursor().Step
+		for _, ok := s.NextChoice(); ok && s.Timeline.Cursor().Step < from+150; _, ok = s.NextChoice() {
 			s.Step()
 		}
 
-		end := s.Time.Cursor()
+		end := s.Timeline.Cursor()
 		for _, p := range end.Line()[from+1:] {
 			if p.Choice.Verb != engine.DeliverMsg || !p.Explain().Idle() || p.Parent.World.Twins()[p.Choice] > 1 {
 				continue
@@ -253,7 +253,7 @@ func TestNamedFaultsAloneReproduceTheOutcome(t *testing.T) {
 		s := begin()
 		s.Sim.Clients = false
 		for range 2 + random.IntN(3) {
-			faults := s.Time.Cursor().World.Enabled(&engine.Menu{Crashes: engine.Any, Drops: engine.Any}, nil)
+			faults := s.Timeline.Cursor().World.Enabled(&engine.Menu{Crashes: engine.Any, Drops: engine.Any}, nil)
 			next, _ := s.NextChoice()
 			faults = slices.DeleteFunc(faults, func(c engine.Choice) bool {
 				return c == next || (c.Verb != engine.CrashHost && c.Verb != engine.DropMsg)
@@ -276,8 +276,8 @@ func TestNamedFaultsAloneReproduceTheOutcome(t *testing.T) {
 		}
 		if c := alone.Inquiry.CompareWithoutFaults(); c != nil {
 			named++
-			playTo(alone, alone.Time.Cursor().Step+200) // this comparison may stop before the outcome
-			findings := slices.Concat(c.Findings, recap.Summarize(alone.Time.Line(), "").Findings)
+			playTo(alone, alone.Timeline.Cursor().Step+200) // this comparison may stop before the outcome
+			findings := slices.Concat(c.Findings, recap.Summarize(alone.Timeline.Line(), "").Findings)
 			if !slices.ContainsFunc(findings, all.Findings[0].Is) {
 				t.Errorf("got %q, want the outcome of %q", c.Headline, all.Headline)
 			}

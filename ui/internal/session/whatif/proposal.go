@@ -7,10 +7,10 @@ import (
 	"synod/ui/internal/narrate/recap"
 )
 
-// ExplainLate returns why a proposal that has just been made or queued at f comes too late to win. It
+// ExplainLateProposal returns why a proposal that has just been made or queued at f comes too late to win. It
 // returns "" if the call is no proposal, if a choice need not be final, or if no other value is chosen
 // when the run goes on undisturbed.
-func ExplainLate(f sim.Fork, call engine.Choice) string {
+func ExplainLateProposal(f sim.Fork, call engine.Choice) string {
 	if !recap.IsProposal(f.World().System(), call.From) || outlook.Of(f.World()).MayDecideAgain {
 		return ""
 	}

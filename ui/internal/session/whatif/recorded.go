@@ -18,8 +18,8 @@ type Recording struct {
 }
 
 // OpenRecording returns the recording that ends at the cursor, or nil if the user has caused no fault in it.
-func (a *Account) OpenRecording(s *sim.Sim, t *timeline.Timeline) *Recording {
-	lastFault := a.Last(t).Fault
+func (a *InputLog) OpenRecording(s *sim.Sim, t *timeline.Timeline) *Recording {
+	lastFault := a.LastIntervention(t).Fault
 	if lastFault == nil {
 		return nil
 	}

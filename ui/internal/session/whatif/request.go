@@ -32,7 +32,7 @@ type requestKey struct {
 func (r *Run) trackRequest(key requestKey, call engine.Choice, isMade bool) {
 	request := trackedRequest{key: key, choice: call, step: r.Point.Step}
 	if isMade {
-		request.opID = recap.NewOpID(r.World(), call.From)
+		request.opID = recap.CalledOpID(r.World(), call.From)
 	}
 	r.requests = append(slices.Clip(r.requests), request)
 }
@@ -42,7 +42,7 @@ func (r *Run) trackRetry(key requestKey) {
 	r.requests = slices.Clone(r.requests) // copies of the run share the slice
 	for i := range r.requests {
 		if request := &r.requests[i]; request.key == key {
-			request.opID = recap.NewOpID(r.World(), request.choice.From)
+			request.opID = recap.CalledOpID(r.World(), request.choice.From)
 			request.retries++
 		}
 	}

@@ -16,7 +16,7 @@ import (
 // keeps all inputs, and reports who has caused each of its steps.
 //
 // While the line follows a what-if, the side follows the other cluster's version of that script. From then on, the
-// line's own steps are its script, as in WithSettings.
+// line's own steps are its script, as in CompareWithSettings.
 type Rerun struct {
 	Repeated, Impossible int // the requests, faults and hand-picked steps so far
 
@@ -33,7 +33,7 @@ type Step struct {
 }
 
 // NewRerun returns a rerun of the steps after a line's first point, on the cluster at start. s is the line's scheduler.
-func (a *Account) NewRerun(s *sim.Sim, line []*timeline.Point, start sim.Fork) *Rerun {
+func (a *InputLog) NewRerun(s *sim.Sim, line []*timeline.Point, start sim.Fork) *Rerun {
 	x := &experiment{account: a, window: window{points: line}}
 	x.origin = newScriptedRun(s.Fork(line[0]), x.window.steps())
 	x.userSide = x.newSide(x.origin)
@@ -92,7 +92,7 @@ func (r *Rerun) repeatInWhatIf(p *timeline.Point) (steps []Step) {
 	}
 
 	// The end of one what-if corresponds to the end of the other, which may need longer to finish its requests.
-	if _, goesOn := x.account.Upcoming(p); !goesOn && x.account.IsByWhatIf(p) {
+	if _, goesOn := x.account.PeekNextStep(p); !goesOn && x.account.IsByWhatIf(p) {
 		until.scriptSteps = math.MaxInt
 	}
 

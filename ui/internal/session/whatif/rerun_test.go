@@ -25,7 +25,7 @@ func usersActions(s *session.Session) (kinds []string) {
 	addDelays := func(inputs whatif.Pending) {
 		kinds = append(kinds, slices.Repeat([]string{"delay"}, len(inputs.Delays))...)
 	}
-	line := s.Time.Line()
+	line := s.Timeline.Line()
 	for _, p := range line[1:] {
 		addDelays(s.Inputs.PendingBefore(p))
 		if s.Inputs.AuthorOf(p) == whatif.User && p.Choice.Verb != engine.Wait {
@@ -34,7 +34,7 @@ func usersActions(s *session.Session) (kinds []string) {
 	}
 
 	s.Seek(len(line) - 1)
-	addDelays(s.Inputs.PendingAt(s.Time.Cursor()))
+	addDelays(s.Inputs.PendingAt(s.Timeline.Cursor()))
 	return append(kinds, slices.Repeat([]string{engine.CallOp.String()}, len(s.Queued()))...)
 }
 
@@ -54,7 +54,7 @@ func TestOtherSettingsNeitherLoseNorInventInputs(t *testing.T) {
 		changes := otherSettings[s.Script.Head.Protocol]
 		change := changes[int(seed)%len(changes)]
 
-		config, err := script.Changed(s.Time.Cursor().World.System(), change)
+		config, err := script.Changed(s.Timeline.Cursor().World.System(), change)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -65,12 +65,12 @@ func TestOtherSettingsNeitherLoseNorInventInputs(t *testing.T) {
 		changed := openVariant(t, v, s)
 
 		got, want := usersActions(changed), usersActions(s)
-		if !isSubsequence(got, want) || len(got)+v.Lost < len(want) {
-			t.Errorf("with %s after %s: got the user's %v and %d impossible steps, want %v", change, strings.Join(log, "; "), got, v.Lost, want)
+		if !isSubsequence(got, want) || len(got)+v.LostChoices < len(want) {
+			t.Errorf("with %s after %s: got the user's %v and %d impossible steps, want %v", change, strings.Join(log, "; "), got, v.LostChoices, want)
 		}
 
 		if changed.LastIntervention().Noun != "" {
-			copied, end := reopen(t, snapshotOfLine(t, changed).Script), changed.Time.Cursor().Step
+			copied, end := reopen(t, snapshotOfLine(t, changed).Script), changed.Timeline.Cursor().Step
 			wantSameBehaviour(t, "saved with "+change, copied, changed, end, observe(changed, int(seed%2*8)), seed, log)
 		}
 	})
@@ -81,7 +81,7 @@ func TestAutomaticCallWaitsForItsClientAndIsNotTheUsers(t *testing.T) {
 	do(t, s, "crash C; 60s")
 
 	changed := changeSettings(t, s, "r=3 w=3") // every request now has to time out
-	got, want := changed.Time.Cursor().World.History().Len(), s.Time.Cursor().World.History().Len()
+	got, want := changed.Timeline.Cursor().World.History().Len(), s.Timeline.Cursor().World.History().Len()
 	if actions := usersActions(changed); got != want || !slices.Equal(actions, []string{"crash"}) {
 		t.Errorf("got %d requests and the user's %v, want %d and only the crash", got, actions, want)
 	}
@@ -92,13 +92,13 @@ func TestStepsPickedByHandKeepTheirOrder(t *testing.T) {
 	do(t, s, "call c1 put k v via dev1; deliver c1>dev1; deliver dev1>c1; call c1 get k via dev3; deliver c1>dev3; deliver dev3>c1")
 
 	// Another replica does not hold up the write, so its copy stays in flight.
-	if end := changeSettings(t, s, "nodes=4 n=4").Time.Cursor(); end.Step != 6 {
+	if end := changeSettings(t, s, "nodes=4 n=4").Timeline.Cursor(); end.Step != 6 {
 		t.Errorf("got %d steps, want the user's six", end.Step)
 	}
 
 	// A larger write quorum does, so the scheduler finishes the write before the read.
 	changed := changeSettings(t, s, "w=3")
-	if read := changed.Time.Cursor().World.History().Last(); read.Name != "get" || read.Value != "v" {
+	if read := changed.Timeline.Cursor().World.History().Last(); read.Name != "get" || read.Value != "v" {
 		t.Errorf("got the last request %+v, want a read of v", read)
 	}
 }
@@ -128,9 +128,9 @@ func TestWhatIfInAReopenedRunKeepsTheEarlierInputs(t *testing.T) {
 	}
 
 	s := experiment()
-	end := s.Time.Cursor().Step
+	end := s.Timeline.Cursor().Step
 	same := changeSettings(t, s, "")
-	if got, want := same.Time.Line()[3].Timing, s.Time.Line()[3].Timing; got != want {
+	if got, want := same.Timeline.Line()[3].Timing, s.Timeline.Line()[3].Timing; got != want {
 		t.Errorf("got the timing %+v after the recorded crash, want %+v", got, want)
 	}
 	wantSameBehaviour(t, "with the same settings", same, s, end, observe(experiment(), 0), 0, nil)

@@ -128,9 +128,9 @@ type Visit struct {
 	ScriptSteps int
 }
 
-// FollowOn plays the steps that lead on from one state on another cluster, which begins at start. As in a what-if,
+// ReplayOnCluster plays the steps that lead on from one state on another cluster, which begins at start. As in a what-if,
 // the scheduler finishes the requests that the steps would leave open. skipped has the impossible requests and faults.
-func FollowOn(start, from sim.Fork, steps []script.Entry) (visits []Visit, skipped []*timeline.Point) {
+func ReplayOnCluster(start, from sim.Fork, steps []script.Entry) (visits []Visit, skipped []*timeline.Point) {
 	r := newWhatIf(from, script.Entry{Rest: steps}).onCluster(start)
 	for len(visits) < 3*len(steps)+2*MaxRequestSteps {
 		if next, exists := r.script.step(r.logicalTime.scriptSteps); exists {

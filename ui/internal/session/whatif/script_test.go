@@ -48,7 +48,7 @@ func playOut(s *session.Session) *timeline.Point {
 	for s.HasStepsToReplay() {
 		s.Step()
 	}
-	return s.Time.Cursor()
+	return s.Timeline.Cursor()
 }
 
 const noFinding = recap.Duration + 1
@@ -142,7 +142,7 @@ func TestUsersCrashOutlastsAScriptedRestart(t *testing.T) {
 	if end := playOut(s); end.World.Up("A2") || end.World.History().Len() != 2 {
 		t.Errorf("A2 is up: %t, with %d requests; want it down, and both proposals", end.World.Up("A2"), end.World.History().Len())
 	}
-	if got := s.Inputs.DescribeSkipped(s.Time.Cursor(), false); !strings.Contains(got, "the restart of A2") {
+	if got := s.Inputs.DescribeSkipped(s.Timeline.Cursor(), false); !strings.Contains(got, "the restart of A2") {
 		t.Errorf("got %q, want the restart of A2", got)
 	}
 }
@@ -187,7 +187,7 @@ func TestWhatIfGoesOnAfterResuming(t *testing.T) {
 			forward(s, steps)
 
 			resumed := openScenario(t, "promise-lost", "")
-			resumed.Journal.Continue(parse(t, s.Journal.Whole()))
+			resumed.Journal.RestoreRecording(parse(t, s.Journal.CompleteText()))
 			wantSameRun(t, fault, playOut(resumed), playOut(s))
 		}
 	}
@@ -208,7 +208,7 @@ func TestSavedRequestCanBeUndone(t *testing.T) {
 func TestAutomaticClientsRunIntoTheDamage(t *testing.T) {
 	s := play(t, "quorum r=1 w=1", 2)
 	forward(s, 2)
-	flight := s.Time.Cursor().World.Flight()
+	flight := s.Timeline.Cursor().World.Flight()
 	for _, e := range flight {
 		if e.Kind == "put" {
 			s.Take(e.Choice(engine.DropMsg))
@@ -237,10 +237,10 @@ func TestKeyedDrawsArePinned(t *testing.T) {
 	} {
 		s := play(t, config, 7)
 		forward(s, 5)
-		s.Take(s.Time.Cursor().World.Flight()[0].Choice(engine.DropMsg))
+		s.Take(s.Timeline.Cursor().World.Flight()[0].Choice(engine.DropMsg))
 		forward(s, 1000)
 
-		at := s.Time.Cursor()
+		at := s.Timeline.Cursor()
 		if got := fmt.Sprintf("%s %v %016x", at.Timing.Keyed, s.Sim.Frame().Now, at.World.Fingerprint()); got != want {
 			t.Errorf("%s: got %q, want %q", config, got, want)
 		}
@@ -279,7 +279,7 @@ func TestDelayedMessageWaitsInEveryProtocolAndNetwork(t *testing.T) {
 			t.Fatalf("%s: the oldest message is %s, want %s at rest", config, m.Line(), delivery.Line())
 		}
 		s.Take(delivery)
-		if got := s.Time.Cursor().Choice; got != delivery || s.Sim.Instructions().Delayed != "" {
+		if got := s.Timeline.Cursor().Choice; got != delivery || s.Sim.Instructions().Delayed != "" {
 			t.Errorf("%s: got %s, want the release of %s", config, got.Line(), delivery.Line())
 		}
 	}
@@ -296,7 +296,7 @@ func TestDelaySurvivesSavingTrimmingAndLinks(t *testing.T) {
 			s := begin()
 			do(t, s, "delay P1>A2")
 			forward(s, steps)
-			s.Journal.SetTrim(s.Time.Cursor().Step, 0)
+			s.Journal.SetTrim(s.Timeline.Cursor().Step, 0)
 
 			saved := snapshot(t, s)
 			address, err := link.Contents{Run: saved}.Encode()

@@ -238,7 +238,7 @@ func (s *side) awaitsLeader() bool {
 
 // lacksLeader reports whether the protocol has leaders, and none is up.
 func lacksLeader(w *engine.World) bool {
-	return hasLeaders(w) && !slices.ContainsFunc(w.System().Nodes(), func(n engine.NodeSpec) bool { return outlook.Leads(w, n.ID) })
+	return hasLeaders(w) && !slices.ContainsFunc(w.System().Nodes(), func(n engine.NodeSpec) bool { return outlook.ClaimsLeadership(w, n.ID) })
 }
 
 // hasLeaders reports whether the protocol of w has a role that can lead.

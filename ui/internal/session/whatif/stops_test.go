@@ -24,7 +24,7 @@ func describeStop(p *timeline.Point) string {
 func clickThroughWhatIf(s *session.Session) (stops []string) {
 	for pacer := pace.New(s, nil); s.HasStepsToReplay(); {
 		pacer.StrideInWhatIf().Finish()
-		stops = append(stops, describeStop(s.Time.Cursor()))
+		stops = append(stops, describeStop(s.Timeline.Cursor()))
 	}
 	return stops
 }
@@ -61,7 +61,7 @@ func TestWhatIfStopsWhereItWouldIfItWereSaved(t *testing.T) {
 			}
 
 			log := walk(s, rand.New(rand.NewPCG(seed, uint64(i))))
-			from := s.Time.Cursor()
+			from := s.Timeline.Cursor()
 			if !s.Inputs.IsWhatIf(from) || !s.HasStepsToReplay() {
 				continue
 			}

@@ -35,7 +35,7 @@ func (x *experiment) markSufficientFaults(runs *runPair) {
 	hasSameHeadline := func(s *side) bool {
 		summary := s.summarize(runs.changed.Clients)
 		isSame := func(st recap.Statement) bool { return st.Clause == runs.caused[0].Clause }
-		return slices.ContainsFunc(summary.Word(recap.Beyond(summary.Findings, runs.without.Findings)), isSame)
+		return slices.ContainsFunc(summary.DescribeFindings(recap.SubtractFindings(summary.Findings, runs.without.Findings)), isSame)
 	}
 	subset, found := x.findSmallestSubset(hasSameHeadline, runs.horizon)
 	for i := range x.faults {

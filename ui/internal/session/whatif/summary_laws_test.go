@@ -45,7 +45,7 @@ type audit struct {
 // judgeSummaries returns the laws that the summaries of a session break, each with the evidence. It plays the session on.
 func judgeSummaries(t *testing.T, s *session.Session, c *whatif.Comparison) map[string]string {
 	broken := map[string]string{}
-	end, changed := s.Time.Cursor(), c.ChangedRun()
+	end, changed := s.Timeline.Cursor(), c.ChangedRun()
 	own := auditSummary(s, end, s.Inputs.InstructionsAt(end), broken)
 	compared := auditSummary(s, changed.Point, changed.Instructions, broken)
 
@@ -71,14 +71,14 @@ func auditSummary(s *session.Session, end *timeline.Point, state sim.Instruction
 	a := &audit{Summary: recap.Summarize(end.Line(), state.Delayed), session: s, line: end.Line(), w: end.State(), broken: broken}
 	for _, f := range a.Findings {
 		if !f.At.On(a.line) || !a.confirms(f) {
-			broken[hasEvidence] = fmt.Sprintf("%q at step %d of %d", a.Word([]recap.Finding{f})[0].Clause, f.At.Step, end.Step)
+			broken[hasEvidence] = fmt.Sprintf("%q at step %d of %d", a.DescribeFindings([]recap.Finding{f})[0].Clause, f.At.Step, end.Step)
 		}
 	}
 	if omitted := cmp.Or(a.findOmittedViolation(), a.findOmittedOutage(), a.findOmittedRequest(state)); omitted != "" {
 		broken[isComplete] = fmt.Sprint(omitted, " at step ", end.Step)
 	}
-	if extra := recap.Beyond(a.Findings, a.Findings); extra != nil {
-		broken[isNull] = a.Word(extra)[0].Clause
+	if extra := recap.SubtractFindings(a.Findings, a.Findings); extra != nil {
+		broken[isNull] = a.DescribeFindings(extra)[0].Clause
 	}
 	return a
 }
@@ -95,7 +95,7 @@ func (a *audit) checkHeadline(headline string, findings []recap.Finding) {
 		first, _ = prose.CutSentence(strings.TrimSpace(rest))
 	}
 	isSorted := slices.IsSortedFunc(findings, func(f, g recap.Finding) int { return cmp.Compare(f.Kind, g.Kind) })
-	if want := a.Word(findings)[0].Clause; !isSorted || !strings.Contains(strings.ToLower(first), strings.ToLower(want)) {
+	if want := a.DescribeFindings(findings)[0].Clause; !isSorted || !strings.Contains(strings.ToLower(first), strings.ToLower(want)) {
 		a.broken[isOrdered] = fmt.Sprintf("%q does not begin with %q", headline, want)
 	}
 }

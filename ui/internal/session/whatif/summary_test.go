@@ -14,16 +14,16 @@ import (
 func wordLine(line []*timeline.Point) string {
 	s := recap.Summarize(line, "")
 	findings := slices.DeleteFunc(s.Findings, func(f recap.Finding) bool { return f.Kind == recap.Duration })
-	return prose.JoinFunc(s.Word(findings), "; ", func(st recap.Statement) string { return st.Clause })
+	return prose.JoinFunc(s.DescribeFindings(findings), "; ", func(st recap.Statement) string { return st.Clause })
 }
 
 func TestSummaryOfAPartCountsOnlyWhatEndsThere(t *testing.T) {
 	s := play(t, "quorum", 1)
 	s.Sim.Clients = false
 	do(t, s, "crash B; crash C; call c1 put k oak via A; 20s; restart B; restart C; 1s")
-	repaired := s.Time.Cursor().Step
+	repaired := s.Timeline.Cursor().Step
 	do(t, s, "call c1 put m elm via A; 9s; crash A; call c2 get m via A; 20s")
-	line := s.Time.Cursor().Line()
+	line := s.Timeline.Cursor().Line()
 
 	const whole, part = "the cluster was blocked for 20 s; c1's put(k, oak) and 1 other request failed or got no result", "c2's get(m) failed"
 	if got := wordLine(line); got != whole {
@@ -78,7 +78,7 @@ func TestFateOfARequestIsThatOfAllItsAttempts(t *testing.T) {
 	do(t, s, "20s")
 	leader := string(findLeader(t, s))
 	do(t, s, "call c1 append fig via "+leader+"; 1500ms; partition c1; 20s; call c1 append fig via "+leader+"; 20s")
-	if got, want := wordLine(s.Time.Cursor().Line()), "c1's append(fig) got no result, but fig is committed"; got != want {
+	if got, want := wordLine(s.Timeline.Cursor().Line()), "c1's append(fig) got no result, but fig is committed"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

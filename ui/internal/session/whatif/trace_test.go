@@ -12,7 +12,7 @@ import (
 func TestTraceOfAPutStopsWhenItHasReachedItsReplicas(t *testing.T) {
 	s := play(t, "quorum", 1)
 	do(t, s, "crash B; 60s")
-	end := s.Time.Cursor()
+	end := s.Timeline.Cursor()
 	w, traced := end.State(), 0
 
 	write := declare.Of(w.System()).TraceWrite(w, w.History().Ops()[0], func(yield func(*engine.Step) bool) {

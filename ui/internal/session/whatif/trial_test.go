@@ -61,11 +61,11 @@ func elapse(s *session.Session, limit time.Duration, isDone func() bool) {
 
 func never() bool { return false }
 
-func worldOf(s *session.Session) *engine.World { return s.Time.Cursor().State() }
+func worldOf(s *session.Session) *engine.World { return s.Timeline.Cursor().State() }
 
 func leaderIn(w *engine.World) (leader engine.NodeID) {
 	for _, n := range w.System().Nodes() {
-		if outlook.Leads(w, n.ID) {
+		if outlook.ClaimsLeadership(w, n.ID) {
 			leader = n.ID
 		}
 	}
@@ -100,11 +100,11 @@ func (m move) perform(s *session.Session) bool {
 	if m.isDelay {
 		return s.Delay(c) == nil
 	}
-	before := s.Time.Cursor()
+	before := s.Timeline.Cursor()
 	if worldOf(s).Legal(c) == nil {
 		s.Take(c)
 	}
-	return s.Time.Cursor() != before
+	return s.Timeline.Cursor() != before
 }
 
 const lastVariation = 30
@@ -125,7 +125,7 @@ func (tr *trial) repeat(t *testing.T, hasFault func(int) bool, variation uint64,
 		}
 	}
 	elapse(s, playsOn, s.IsIdle)
-	return s.Time.Cursor()
+	return s.Timeline.Cursor()
 }
 
 // randomUser plays a trial, and records its moves.
@@ -255,7 +255,7 @@ func chooseCall(w *engine.World, call engine.Choice, random *rand.Rand) move {
 		call = atOne
 	}
 	_, server := call.SplitVia()
-	return move{choice: call, isForLeader: server != "" && outlook.Leads(w, server)}
+	return move{choice: call, isForLeader: server != "" && outlook.ClaimsLeadership(w, server)}
 }
 
 // isTyped reports whether the user has typed a call like that of op.

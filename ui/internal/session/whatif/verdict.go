@@ -35,21 +35,21 @@ func (p *runPair) summarize() {
 	p.without, p.with = p.baseline.summarize(p.changed.Clients), p.changed.summarize(p.changed.Clients)
 
 	// A request that the scheduler cannot finish in either run, as when all messages are lost, is not held up by the faults.
-	p.findings = slices.DeleteFunc(recap.Beyond(p.with.Findings, p.without.Findings), func(f recap.Finding) bool {
+	p.findings = slices.DeleteFunc(recap.SubtractFindings(p.with.Findings, p.without.Findings), func(f recap.Finding) bool {
 		isEndless := func(op *engine.Op) bool {
 			return recap.IsSameCall(recap.CallOf(op), recap.CallOf(f.Request[0])) && !waitsInLine(p.baseline.World(), op)
 		}
 		isOpen := f.Kind == recap.Waiting && !f.Request.HasFailed()
 		return isOpen && p.horizon.goesBeyondScript && slices.ContainsFunc(p.baseline.World().History().AllPending(), isEndless)
 	})
-	p.caused = p.with.Word(p.findings)
+	p.caused = p.with.DescribeFindings(p.findings)
 	p.requests = p.listRequests()
 }
 
 // newComparison words the difference between two runs that have been summarized.
 func (p *runPair) newComparison(words wording) *Comparison {
 	c := &Comparison{
-		Titles:   [2]string{narrate.Capital(words.baselineHeading), "With " + words.cause},
+		Titles:   [2]string{narrate.Capitalize(words.baselineHeading), "With " + words.cause},
 		Headings: [2]string{words.baselineHeading, words.changedHeading},
 		Steps:    alignPaths(p.baseline.path, p.changed.path),
 		Findings: p.findings,
@@ -101,7 +101,7 @@ func (p *runPair) wordHeadline(words wording) string {
 	var sentences []string
 	add := func(parts ...string) { sentences = append(sentences, strings.Join(parts, "")) }
 
-	avoided := p.without.Word(recap.Beyond(p.without.Findings, p.with.Findings))
+	avoided := p.without.DescribeFindings(recap.SubtractFindings(p.without.Findings, p.with.Findings))
 	hasAvoidedWorse := avoided != nil && avoided[0].Kind() <= recap.Duplicate && (p.caused == nil || avoided[0].Kind() < p.caused[0].Kind())
 	if hasAvoidedWorse {
 		add("Only ", words.baselineHeading, ", ", avoided[0].Clause)
@@ -121,7 +121,7 @@ func (p *runPair) wordHeadline(words wording) string {
 		add("Also, ", worded[1].Clause)
 	}
 
-	choice, instead := recap.WordChoice(p.with.Chosen), ""
+	choice, instead := recap.DescribeChosen(p.with.Chosen), ""
 	if p.with.Chosen != nil && len(p.without.Chosen) == 1 {
 		instead = " instead of " + p.without.Chosen[0]
 	}
@@ -152,7 +152,7 @@ func (p *runPair) describeSameAnswers(words wording) string {
 	case p.firstRequest(isOpen) != nil:
 		return words.subject + " changed no answer so far"
 	}
-	return words.subject + recap.WordNoChange(p.with.Chosen)
+	return words.subject + recap.DescribeNoChange(p.with.Chosen)
 }
 
 // describeCommonViolation returns a sentence about the worst violation that both runs have, or "".
@@ -172,7 +172,7 @@ func (p *runPair) explain() string {
 		why = p.with.Explain(p.caused[0].Findings[0])
 	}
 	if defeated := p.findDefeated(); defeated != nil && why == "" {
-		why = narrate.OnScreenIn(w, defeated.changed.write.Why)
+		why = narrate.WithDisplayNamesIn(w, defeated.changed.write.Why)
 	}
 
 	switch {
@@ -216,7 +216,7 @@ func (x *experiment) chooseWording() wording {
 		}
 	}
 
-	words.subject = narrate.Capital(words.cause)
+	words.subject = narrate.Capitalize(words.cause)
 	return words
 }
 

@@ -18,13 +18,13 @@ import (
 func play(t testing.TB, config string, seed uint64) *session.Session {
 	t.Helper()
 	name, overrides, _ := strings.Cut(config, " ")
-	s, err := session.Play(name, overrides, seed, presets.Protocols())
+	s, err := session.OpenFreePlay(name, overrides, seed, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
 	s.Journal.Start("test", name, nil)
 	s.Begin()
-	s.Lesson.Hushed = true
+	s.Lesson.MutesViolations = true
 	return s
 }
 
@@ -71,11 +71,11 @@ func TestSentenceNamesTheOutcome(t *testing.T) {
 			s := play(t, c.config, seed)
 			s.Sim.Clients = false
 			do(t, s, c.commands)
-			at, got := s.Time.Cursor(), s.Inquiry.CompareWithoutFaults()
+			at, got := s.Timeline.Cursor(), s.Inquiry.CompareWithoutFaults()
 			if text := got.Headline + " " + got.Reason; !strings.Contains(text, c.want) {
 				t.Errorf("%s, seed %d: got %q, want %q", c.commands, seed, text, c.want)
 			}
-			if s.Time.Cursor() != at || len(at.Children()) > 0 || len(s.Time.Branches()) > 1 {
+			if s.Timeline.Cursor() != at || len(at.Children()) > 0 || len(s.Timeline.Branches()) > 1 {
 				t.Fatalf("%s: the comparison has changed the user's run", c.commands)
 			}
 		}
@@ -118,8 +118,8 @@ func TestEveryProtocolComparesRandomFaults(t *testing.T) {
 			for range 1 + random.IntN(12) {
 				s.Forward()
 			}
-			menu := s.Menu()
-			faults := slices.DeleteFunc(s.Time.Cursor().World.Enabled(&menu, nil), func(c engine.Choice) bool { return c.Verb == engine.DeliverMsg || c.Verb == engine.CallOp })
+			menu := s.FaultModel()
+			faults := slices.DeleteFunc(s.Timeline.Cursor().World.Enabled(&menu, nil), func(c engine.Choice) bool { return c.Verb == engine.DeliverMsg || c.Verb == engine.CallOp })
 			fault := faults[random.IntN(len(faults))]
 			s.Take(fault)
 			c := s.Inquiry.CompareWithoutFaults()
@@ -137,8 +137,8 @@ func TestChoiceIsFinalOnlyWithTheRulesOfSafety(t *testing.T) {
 		s := play(t, config, 1)
 		s.Sim.Clients = false
 		do(t, s, "call P1 propose pear; 9s; call P2 propose fig")
-		at := s.Time.Cursor()
-		if got := whatif.ExplainLate(s.Sim.Fork(at), at.Choice); got != want {
+		at := s.Timeline.Cursor()
+		if got := whatif.ExplainLateProposal(s.Sim.Fork(at), at.Choice); got != want {
 			t.Errorf("%s: got %q, want %q", config, got, want)
 		}
 	}
@@ -159,7 +159,7 @@ func TestUndoNamesTheMessageAsTheCaptionDoes(t *testing.T) {
 func TestForkBeforeAFaultHasTheCurrentLabels(t *testing.T) {
 	s := play(t, "paxos", 1)
 	do(t, s, "call P1 propose pear; 1400ms")
-	beforeFault := s.Time.Cursor()
+	beforeFault := s.Timeline.Cursor()
 	do(t, s, "drop A1>P1; 2s")
 
 	want := beforeFault.State().Protocol().Labels[0].Name

@@ -35,7 +35,7 @@ func windowFromStart(end *timeline.Point) window {
 
 // selectWindow returns the part of the user's run to compare. It reaches at most MaxRequestSteps to either side
 // of the last fault. Within that range, it starts just before the user first disturbs the run.
-func (a *Account) selectWindow(line []*timeline.Point, lastFaultStep int) window {
+func (a *InputLog) selectWindow(line []*timeline.Point, lastFaultStep int) window {
 	lastStep := len(line) - 1
 	earliestAllowed := lastFaultStep - MaxRequestSteps
 	end := min(lastStep, lastFaultStep+MaxRequestSteps)
@@ -55,7 +55,7 @@ func (a *Account) selectWindow(line []*timeline.Point, lastFaultStep int) window
 
 // listDisturbances returns the steps on a line with which the user has disturbed the run, such as crashes, oldest first.
 // If the user has started a what-if on the line, the steps before it are its setup, and are omitted.
-func (a *Account) listDisturbances(line []*timeline.Point) []*timeline.Point {
+func (a *InputLog) listDisturbances(line []*timeline.Point) []*timeline.Point {
 	// Delaying a message after the last step can start a what-if. The whole line is then its setup.
 	afterLastStep := a.PendingAt(line[len(line)-1])
 	if afterLastStep.NewWhatIf != nil {
@@ -68,7 +68,7 @@ func (a *Account) listDisturbances(line []*timeline.Point) []*timeline.Point {
 
 // isDisturbance reports whether the step to p departs from the undisturbed run: it is a fault of the user,
 // follows a delay, starts a what-if, or changes how random durations are drawn.
-func (a *Account) isDisturbance(p *timeline.Point) bool {
+func (a *InputLog) isDisturbance(p *timeline.Point) bool {
 	record := a.steps[p]
 	isFault := record.author == User && isComparedFault(p)
 	changesDraws := p.Timing.Keyed != p.Parent.Timing.Keyed && !sim.IsDeferredKey(p.Timing.Keyed)
@@ -77,7 +77,7 @@ func (a *Account) isDisturbance(p *timeline.Point) bool {
 
 // originOf returns the run at the start of a window, from which all sides of a comparison are played. If the
 // user's run is a what-if there, so is the result. Otherwise the scheduler drives it.
-func (a *Account) originOf(w window, s *sim.Sim) (origin Run) {
+func (a *InputLog) originOf(w window, s *sim.Sim) (origin Run) {
 	if whatIf := a.whatIfToFollow(w); whatIf.isScriptActive() {
 		origin = *whatIf
 	} else {
@@ -94,7 +94,7 @@ func (a *Account) originOf(w window, s *sim.Sim) (origin Run) {
 // whatIfToFollow returns the what-if that drives the compared part of the user's run, in its state at the start of
 // that part. It returns nil if there is none, or if the user has abandoned it on the way, because
 // following its script would then not reproduce the user's run.
-func (a *Account) whatIfToFollow(compared window) *Run {
+func (a *InputLog) whatIfToFollow(compared window) *Run {
 	if !a.IsWhatIf(compared.last()) {
 		return nil
 	}
@@ -109,7 +109,7 @@ func (a *Account) whatIfToFollow(compared window) *Run {
 
 // actionsAtStart returns the user's actions at the first point of a window, such as delaying a message.
 // They are stored with the following step, or are still pending if there is none.
-func (a *Account) actionsAtStart(w window) Pending {
+func (a *InputLog) actionsAtStart(w window) Pending {
 	if len(w.points) == 1 {
 		return a.PendingAt(w.first())
 	}

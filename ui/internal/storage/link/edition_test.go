@@ -74,7 +74,7 @@ func checkStoredRun(t *testing.T, rule engine.Rule, text []byte, address, wantRe
 		t.Errorf("edition of a link with the encoding %d = %v, want %v", recording.Head.Encoding, got, wantEdition)
 	}
 
-	address, err = link.Of(recorded.Doc.Tour(rundoc.View{}).Script(rundoc.Form{ShortSteps: true}))
+	address, err = link.Of(recorded.Doc.Tour(rundoc.View{}).Script(rundoc.ScriptOptions{ShortSteps: true}))
 	if err != nil {
 		t.Fatal(err)
 	}

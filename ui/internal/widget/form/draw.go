@@ -23,7 +23,7 @@ func (f *Form) Draw(h overlay.Host, c *canvas.Canvas) {
 	rows := f.moreRow() + 1
 	area := c.In(canvas.Rect{W: w, H: height - 1})
 	inside, _ := widget.CenterBox(area, "setup · "+narrate.Clean(f.sys.Protocol().Title), boxWidth, rows+2*noteRows+3)
-	inside = inside.Aim(target{row: -1})
+	inside = inside.WithTarget(target{row: -1})
 	width, free := inside.Size()
 
 	style := canvas.Good
@@ -33,9 +33,9 @@ func (f *Form) Draw(h overlay.Host, c *canvas.Canvas) {
 	drawNote(inside, 0, f.consequence.Say, style.Bold())
 	drawNote(inside, free-noteRows, f.focusedHelp(), canvas.Plain)
 	visible := max(1, min(rows, free-2*noteRows))
-	first := pane.First(f.focus, visible, rows)
+	first := pane.FirstVisibleLine(f.focus, visible, rows)
 	for i := range visible {
-		f.drawRow(inside.Aim(target{row: first + i}).In(canvas.Rect{Y: noteRows + i, W: width, H: 1}), first+i)
+		f.drawRow(inside.WithTarget(target{row: first + i}).In(canvas.Rect{Y: noteRows + i, W: width, H: 1}), first+i)
 	}
 	f.drawKeyBar(h, c.In(canvas.Rect{Y: height - 1, W: w, H: 1}))
 }
@@ -62,9 +62,9 @@ func (f *Form) drawRow(c *canvas.Canvas, row int) {
 	if field.value != field.initial {
 		value = canvas.Fresh.Bold()
 	}
-	c.Aim(target{row, -1}).Text(2, 0, "◂ ", style)
-	c.Aim(target{row, 1}).Text(4, 0, fmt.Sprintf("%3s", field.text()), value)
-	c.Aim(target{row, 1}).Text(7, 0, " ▸", style)
+	c.WithTarget(target{row, -1}).Text(2, 0, "◂ ", style)
+	c.WithTarget(target{row, 1}).Text(4, 0, fmt.Sprintf("%3s", field.text()), value)
+	c.WithTarget(target{row, 1}).Text(7, 0, " ▸", style)
 	c.Text(11, 0, field.label, style)
 }
 

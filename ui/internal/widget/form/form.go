@@ -200,7 +200,7 @@ func Prompt(sys *engine.System, value string, apply func(overrides string) promp
 	return prompt.Prompt{
 		Label: "change ", Value: value, Submit: apply,
 		Hint:     "NAME=VALUE[,VALUE], -RULE to switch it off, +RULE on; now " + describeConfig(sys),
-		Complete: func(line string) []string { return session.ChangeLines(sys, line) },
+		Complete: func(line string) []string { return session.CompleteConfigChange(sys, line) },
 	}
 }
 

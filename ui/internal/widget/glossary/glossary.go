@@ -25,13 +25,13 @@ import (
 // All returns the general terms and those of every protocol and label set: the basic terms, then
 // the others in alphabetical order.
 func All() []narrate.Meaning {
-	all := narrate.General()
+	all := narrate.GeneralGlossary()
 	for _, p := range presets.Protocols() {
-		own := narrate.Words(p, p)
+		own := narrate.ProtocolGlossary(p, p)
 		all = append(all, own...)
 		for _, set := range p.LabelNames() {
 			if labelled, err := p.Labelled(set); err == nil {
-				all = append(all, renamedTerms(own, narrate.Words(labelled, p))...)
+				all = append(all, renamedTerms(own, narrate.ProtocolGlossary(labelled, p))...)
 			}
 		}
 	}
@@ -41,7 +41,7 @@ func All() []narrate.Meaning {
 // ForSystem returns the general terms and those of one cluster, under its current labels.
 func ForSystem(sys *engine.System) []narrate.Meaning {
 	unlabelled := presets.Protocols().Find(sys.Protocol().Name)
-	return putBasicsFirst(slices.Concat(narrate.General(), narrate.Words(sys.Protocol(), unlabelled), narrate.Stated(sys)))
+	return putBasicsFirst(slices.Concat(narrate.GeneralGlossary(), narrate.ProtocolGlossary(sys.Protocol(), unlabelled), narrate.SystemGlossary(sys)))
 }
 
 // renamedTerms returns the terms of a label set that differ from the protocol's own at the same index.
@@ -77,9 +77,9 @@ func putBasicsFirst(all []narrate.Meaning) (basics []narrate.Meaning) {
 
 func sortDistinct(all []narrate.Meaning) []narrate.Meaning {
 	slices.SortStableFunc(all, func(a, b narrate.Meaning) int {
-		return cmp.Or(strings.Compare(strings.ToLower(a.Word), strings.ToLower(b.Word)), strings.Compare(a.Says, b.Says))
+		return cmp.Or(strings.Compare(strings.ToLower(a.Word), strings.ToLower(b.Word)), strings.Compare(a.Text, b.Text))
 	})
-	return slices.CompactFunc(all, func(a, b narrate.Meaning) bool { return a.Word == b.Word && a.Says == b.Says })
+	return slices.CompactFunc(all, func(a, b narrate.Meaning) bool { return a.Word == b.Word && a.Text == b.Text })
 }
 
 // Match returns the entries whose term matches the query, exact matches first, and separately
@@ -97,7 +97,7 @@ func Match(all []narrate.Meaning, query string) (byTerm, byDefinition []narrate.
 			names = append(names, m)
 		case textsearch.ContainsAll(" "+m.Word, wordStarts) || textsearch.Matches(m.Word, query):
 			partial = append(partial, m)
-		case textsearch.Matches(m.Kind+" "+m.Says, query) || textsearch.ContainsAll(m.Word, words):
+		case textsearch.Matches(m.Kind+" "+m.Text, query) || textsearch.ContainsAll(m.Word, words):
 			byDefinition = append(byDefinition, m)
 		}
 	}
@@ -160,7 +160,7 @@ func (b *browser) Draw(host overlay.Host, c *canvas.Canvas) {
 	keymap.DrawHints(inside, buttonX, []keymap.Hint{closeButton})
 	b.DrawRows(inside.In(canvas.Rect{Y: 1, W: w, H: rows}), func(row *canvas.Canvas, m *narrate.Meaning, style canvas.Style) {
 		row.TextMax(2, 0, termWidth-1, m.Word, style)
-		summary := m.Says
+		summary := m.Text
 		if m.Kind != "" {
 			summary = m.Kind + ": " + summary
 		}
@@ -172,7 +172,7 @@ func (b *browser) Draw(host overlay.Host, c *canvas.Canvas) {
 		return
 	}
 	m := b.Matches[b.Selected]
-	definition := m.Says
+	definition := m.Text
 	if m.Source != "" {
 		definition += " (" + m.Source + ")"
 	}

@@ -9,8 +9,8 @@ import (
 
 func TestBasicTermsHaveTheGlossarysDefinition(t *testing.T) {
 	for _, m := range All()[:len(basicTerms)] {
-		if got := terms.Define("what is a "+m.Word, nil); len(got) != 1 || got[0].Says != m.Says {
-			t.Errorf("%s: got %q, want %q", m.Word, got, m.Says)
+		if got := terms.Define("what is a "+m.Word, nil); len(got) != 1 || got[0].Text != m.Text {
+			t.Errorf("%s: got %q, want %q", m.Word, got, m.Text)
 		}
 	}
 }

@@ -23,7 +23,7 @@ func Label(key string) string {
 
 // Expand replaces each {action} in text with keyFor(action). Braces stay where that is empty.
 func Expand(text string, keyFor func(action string) string) string {
-	return narrate.Braces(text, func(action string) (string, bool) {
+	return narrate.ExpandBraces(text, func(action string) (string, bool) {
 		label := keyFor(action)
 		return label, label != ""
 	})

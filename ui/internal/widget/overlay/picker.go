@@ -68,9 +68,9 @@ func (p *Picker[T]) DrawInput(h Host, c *canvas.Canvas, box canvas.Rect) {
 // DrawRows fills a canvas with the rows around the selection.
 func (p *Picker[T]) DrawRows(c *canvas.Canvas, drawRow func(*canvas.Canvas, *T, canvas.Style)) {
 	w, rows := c.Size()
-	from := pane.First(p.Selected, rows, len(p.Matches))
+	from := pane.FirstVisibleLine(p.Selected, rows, len(p.Matches))
 	for i := from; i < min(len(p.Matches), from+rows); i++ {
-		row := c.Aim(RowTarget(i)).In(canvas.Rect{Y: i - from, W: w, H: 1})
+		row := c.WithTarget(RowTarget(i)).In(canvas.Rect{Y: i - from, W: w, H: 1})
 		drawRow(row, &p.Matches[i], widget.StartListRow(row, i == p.Selected))
 	}
 }

@@ -59,7 +59,7 @@ func FuzzRestrictedFrameEqualsASCIICanvas(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		draw := func(ascii bool) string {
 			c := canvas.New(40, 1, canvas.Dark(), ascii)
-			c.SetSpelling(true)
+			c.SetASCIIOperators(true)
 			c.Text(0, 0, text, canvas.Select)
 			return c.Encode()
 		}

@@ -149,5 +149,5 @@ func MissedQuestions() ([]Scene, error) {
 
 // DescribeBestRun returns the sentence about the user's shortest solution of an exercise.
 func DescribeBestRun(steps, par int) string {
-	return fmt.Sprintf("Done: your best run has %s%s.", narrate.Steps(steps), session.OfPar(par))
+	return fmt.Sprintf("Done: your best run has %s%s.", narrate.FormatSteps(steps), session.FormatPar(par))
 }

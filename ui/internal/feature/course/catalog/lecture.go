@@ -71,7 +71,7 @@ func (l Lecture) pageTitle() string {
 	if class, isClass := presets.FindPlaylist(classPlaylists[l.id]); isClass {
 		return class.Title
 	}
-	return narrate.Capital(l.Title)
+	return narrate.Capitalize(l.Title)
 }
 
 // FindDemonstration returns the playlist of a lecture, positioned at the scene that has an address such as

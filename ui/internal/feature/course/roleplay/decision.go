@@ -69,7 +69,7 @@ func newDecision(role *Role, s *situation, random *rand.Rand, protocols script.R
 	if problem := d.Run.PlayTo(session.AtEnd); problem != "" {
 		return nil, errors.New(problem)
 	}
-	d.Door = d.Run.Time.Cursor()
+	d.Door = d.Run.Timeline.Cursor()
 	if d.Delivery, err = d.resolve("deliver " + s.door); err != nil {
 		return nil, err
 	}
@@ -102,7 +102,7 @@ func (d *Decision) resolve(line string) (engine.Choice, error) {
 	if err != nil {
 		return c, err
 	}
-	return d.Run.Time.Cursor().World.Resolve(c)
+	return d.Run.Timeline.Cursor().World.Resolve(c)
 }
 
 // take takes the step that a line with placeholders names.
@@ -116,7 +116,7 @@ func (d *Decision) take(line string) error {
 
 // drainNetwork delivers every message in flight, and drops those that cannot arrive.
 func (d *Decision) drainNetwork() {
-	for w := d.Run.Time.Cursor().World; w.InFlight() > 0; w = d.Run.Time.Cursor().World {
+	for w := d.Run.Timeline.Cursor().World; w.InFlight() > 0; w = d.Run.Timeline.Cursor().World {
 		c := w.Flight()[0].Choice(engine.DeliverMsg)
 		if w.Legal(c) != nil {
 			c.Verb = engine.DropMsg
@@ -168,7 +168,7 @@ func (d *Decision) Decide(option int, record func(*session.Session)) error {
 		record(d.Run)
 	}
 	d.Run.Take(c)
-	d.Taken = d.Run.Time.Cursor()
+	d.Taken = d.Run.Timeline.Cursor()
 	defer d.Run.Seek(d.Taken.Step)
 	if d.given.refuses {
 		return d.stall()

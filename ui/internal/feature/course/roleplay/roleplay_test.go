@@ -74,10 +74,10 @@ func TestEveryOptionHasItsConsequence(t *testing.T) {
 			}
 			if d.Outcome == Harmful {
 				expectAccusationReplays(t, d)
-			} else if narrate.Violations(d.Run.Time.Cursor()) != nil {
+			} else if narrate.Violations(d.Run.Timeline.Cursor()) != nil {
 				t.Errorf("%q: the run has a violation", a.text)
 			}
-			if last := d.Run.Time.Cursor().Choice; a.refuses && last.Verb != engine.FireTimer {
+			if last := d.Run.Timeline.Cursor().Choice; a.refuses && last.Verb != engine.FireTimer {
 				t.Errorf("%q: the last step is %q, want a timeout", a.text, last.Line())
 			}
 			d.TakeBack()
@@ -88,7 +88,7 @@ func TestEveryOptionHasItsConsequence(t *testing.T) {
 // expectAccusationReplays checks that the recording leads to the violation, and that its history blames the user.
 func expectAccusationReplays(t *testing.T, d *Decision) {
 	t.Helper()
-	recording, err := script.Parse("recording", []byte(d.Run.Journal.Whole()))
+	recording, err := script.Parse("recording", []byte(d.Run.Journal.CompleteText()))
 	if err != nil {
 		t.Fatal(err)
 	}

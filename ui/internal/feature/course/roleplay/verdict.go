@@ -32,7 +32,7 @@ func (d *Decision) describeRefusal() string {
 	if d.isWaiting() {
 		return "You chose to wait, although you already had a quorum."
 	}
-	return d.format("You refused the " + narrate.Capital(d.Delivery.Kind) + " from " + d.stalls + ".")
+	return d.format("You refused the " + narrate.Capitalize(d.Delivery.Kind) + " from " + d.stalls + ".")
 }
 
 // Verdict returns the judgement of the user's decision in a few words, and the paragraphs that justify it.
@@ -64,7 +64,7 @@ func (d *Decision) Verdict() (headline string, proof []string) {
 // describeDeviation quotes the history's note on the user's step, without its label.
 func (d *Decision) describeDeviation() string {
 	note := d.historyAt(d.Taken).Chart().Notes[0].At(0)
-	return narrate.Capital(note[len(note)-1].Text)
+	return narrate.Capitalize(note[len(note)-1].Text)
 }
 
 func (d *Decision) describeRule() string {
@@ -88,7 +88,7 @@ func (d *Decision) describeCost() string {
 // the violation at its end.
 func (d *Decision) describeHarm() string {
 	var sentences []string
-	steps := d.Run.Time.Line()[d.Taken.Step:]
+	steps := d.Run.Timeline.Line()[d.Taken.Step:]
 	for _, p := range steps {
 		if p.Choice.Verb == engine.CrashHost {
 			sentences = append(sentences, d.DescribeStep(p))

@@ -74,12 +74,12 @@ func TestNoContinuationBringsALostWriteBack(t *testing.T) {
 
 func expectLostForGood(t *testing.T, d *Decision, value string) {
 	t.Helper()
-	end := d.Run.Time.Cursor()
+	end := d.Run.Timeline.Cursor()
 	if d.Outcome != Harmful || end.World.InFlight() > 0 || narrate.Violations(end) == nil {
 		t.Fatalf("%s: got outcome %d with %d messages in flight, want harm and none", d.Question, d.Outcome, end.World.InFlight())
 	}
 	expectMiss := func() {
-		if op := d.Run.Time.Cursor().World.History().Last(); op.Name != "get" || op.Value == "" || strings.Contains(op.Value, value) {
+		if op := d.Run.Timeline.Cursor().World.History().Last(); op.Name != "get" || op.Value == "" || strings.Contains(op.Value, value) {
 			t.Fatalf("%s: got %s → %q, want a get that misses %s", d.Question, op.Name, op.Value, value)
 		}
 	}

@@ -19,11 +19,11 @@ func (d *Decision) States() (states []*engine.World) {
 // NetworkView returns the user's local view with the message at the door or, after a decision, the whole
 // cluster at the cursor.
 func (d *Decision) NetworkView() *network.View {
-	v := &network.View{At: d.Run.Time.Cursor(), NoStatus: true}
+	v := &network.View{At: d.Run.Timeline.Cursor(), NoStatus: true}
 	if d.Outcome == Open {
 		v.At, v.World = nil, d.Door.World // without the marks of the last step
-		v.Eyes = &diagram.Eyes{Node: d.You, Sight: timeline.NewEye(d.You).At(d.Door)}
-		v.Next, v.AtDoor = d.Delivery, true
+		v.LocalView = &diagram.LocalView{Node: d.You, Sight: timeline.NewEye(d.You).At(d.Door)}
+		v.Next, v.NextOnly = d.Delivery, true
 	} else if d.given.refuses { // the marks would show a lost message
 		v.UnmarkSteps()
 	}
@@ -36,7 +36,7 @@ func (d *Decision) HasHistory() bool { return d.Outcome != Open && !d.given.refu
 // History returns the history at the cursor, which marks the user's decision. It has no text below it, because
 // Verdict quotes that.
 func (d *Decision) History() *history.Picture {
-	picture := d.historyAt(d.Run.Time.Cursor())
+	picture := d.historyAt(d.Run.Timeline.Cursor())
 	picture.Chart().Verdict, picture.Chart().Notes = nil, nil
 	return picture
 }

@@ -20,14 +20,14 @@ type algorithmPainter struct {
 // addTo widens a picture by the algorithm at a point, and returns a description of the marked lines.
 func (p *algorithmPainter) addTo(pic *network.Picture, at *timeline.Point) (description string) {
 	if p.at != at {
-		p.at, p.page = at, algorithm.Scripted("algorithm", at, false)
+		p.at, p.page = at, algorithm.RequestedPage("algorithm", at, false)
 	}
 
 	for y, placed := range p.page.Layout(algorithm.Options{W: algorithmColumns, H: pic.H}) {
 		pic.Marks = append(pic.Marks, network.Mark{Text: network.Text{X: pic.W, Y: y, Line: placed.Line}})
 	}
 	pic.W += algorithmColumns
-	return strings.Join(p.page.Quote(), " ")
+	return strings.Join(p.page.DescribeMarkedLines(), " ")
 }
 
 // layOutPicture returns the picture of a frame and its description. The algorithm replaces the network on a phone, and

@@ -21,7 +21,7 @@ import (
 
 // comparison draws the cards of a scenario with a second run beside it.
 type comparison struct {
-	second   *session.Second
+	second   *session.SecondRun
 	titles   [2]string
 	painters [2]*networkPainter
 	axes     [2]*diagram.Axis // for the short names of values
@@ -119,7 +119,7 @@ func (c *comparison) illustrate(out *Card, at *timeline.Point, isNew, withhold b
 
 // drawRuns draws one picture while the runs are the same, and then one of each: its history if it has one.
 func (c *comparison) drawRuns(out *Card, points [2]*timeline.Point, withhold bool) {
-	view := diagram.View{Asks: withhold, Covers: withhold}
+	view := diagram.View{HasOpenQuestion: withhold, HidesGlobalFacts: withhold}
 	if c.second.Moments == nil && c.second.Pairs.At(points[0]).First == nil {
 		c.painters[0].illustrate(out, &network.View{View: view, At: points[0]})
 		out.Description = runNames[1] + ": " + c.titles[1] + ". It does not differ so far. " + out.Description
@@ -128,7 +128,7 @@ func (c *comparison) drawRuns(out *Card, points [2]*timeline.Point, withhold boo
 	var sides [2]Card
 	for i, p := range points {
 		if haveHistories(points) {
-			drawHistory(&sides[i], history.View{At: p, Beside: points[1-i], Asks: withhold, Covers: withhold})
+			drawHistory(&sides[i], history.View{At: p, Compared: points[1-i], HasOpenQuestion: withhold, HidesGlobalFacts: withhold})
 		} else {
 			c.painters[i].illustrate(&sides[i], &network.View{View: view, At: p})
 		}
@@ -143,7 +143,7 @@ func (c *comparison) drawRuns(out *Card, points [2]*timeline.Point, withhold boo
 // isComparedAt reports whether the runs are compared at a point of the first: two scripts are only at
 // their shared moments.
 func (c *comparison) isComparedAt(at *timeline.Point) bool {
-	_, moment := c.second.Place(at)
+	_, moment := c.second.LocateInMoments(at)
 	return moment < 0 || c.second.Moments[moment].At[0] == at.Step
 }
 
@@ -186,7 +186,7 @@ func stack(sides *[2]Card, pictureOf func(side *Card) Drawing) (out Drawing) {
 	out.Wide = max(pictureOf(&sides[0]).Wide, pictureOf(&sides[1]).Wide)
 	for i := range sides {
 		w, picture := &vector.Writer{Ink: ink}, pictureOf(&sides[i])
-		for _, line := range diagram.Wrap(vector.Bold, sides[i].Title, out.Wide) {
+		for _, line := range diagram.Wrap(vector.BoldWidth, sides[i].Title, out.Wide) {
 			w.Text(0, out.High, line, ink.Black, true)
 			out.High += vector.Ruler.Line
 		}

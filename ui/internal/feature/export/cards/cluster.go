@@ -92,7 +92,7 @@ func StartCluster(protocol string, seed uint64) (*Cluster, error) {
 
 // start replaces the run by a new one.
 func (c *Cluster) start(protocol, overrides string, seed uint64) error {
-	cluster, err := session.Play(protocol, overrides, seed, presets.Protocols())
+	cluster, err := session.OpenFreePlay(protocol, overrides, seed, presets.Protocols())
 	if err != nil {
 		return err
 	}
@@ -102,14 +102,14 @@ func (c *Cluster) start(protocol, overrides string, seed uint64) error {
 	}
 
 	s.Sim.Settings = cluster.Sim.Settings
-	s.Sim.Seed = sim.CalmSeed(s.Time.Cursor().World, s.Sim.Settings)
+	s.Sim.Seed = sim.CalmSeed(s.Timeline.Cursor().World, s.Sim.Settings)
 	s.HandToScheduler()
 	s.Journal.Start("synod", protocol, nil)
 	s.Begin()
-	net := network.New(s.Time.Cursor().World)
+	net := network.New(s.Timeline.Cursor().World)
 	c.name, c.session, c.notes, c.idleTime = protocol, s, nil, 0
 	c.painter = &networkPainter{net: net, portrait: portraitPlaySize, landscape: landscapePlaySize}
-	c.pacer = pace.New(s, func(m *engine.Message) (string, bool) { return net.Label(s.Time.Cursor().State(), m) })
+	c.pacer = pace.New(s, func(m *engine.Message) (string, bool) { return net.Label(s.Timeline.Cursor().State(), m) })
 	return nil
 }
 
@@ -162,7 +162,7 @@ func (c *Cluster) restart(overrides string, seed uint64) {
 	c.session.Sim.Settings = settings
 }
 
-func (c *Cluster) world() *engine.World { return c.session.Time.Cursor().World }
+func (c *Cluster) world() *engine.World { return c.session.Timeline.Cursor().World }
 
 // Advance lets time pass, if the cluster is running. A violated invariant pauses it.
 func (c *Cluster) Advance(d time.Duration) {
@@ -178,7 +178,7 @@ func (c *Cluster) Advance(d time.Duration) {
 		result, c.running = c.session.Elapse(time.Duration(float64(d) * c.speed))
 	}
 	if !c.running {
-		c.noteResult(result.Text, c.session.DescribeViolation(c.session.Time.Cursor()) != "")
+		c.noteResult(result.Text, c.session.DescribeViolation(c.session.Timeline.Cursor()) != "")
 	}
 }
 
@@ -206,7 +206,7 @@ func (c *Cluster) Act(name, argument string) {
 	switch name {
 	case "run", "pause":
 		c.running, c.notes = name == "run", nil
-		c.pacer.Release()
+		c.pacer.EndHold()
 	case "step":
 		c.running = false
 		c.runAction(s.Forward)
@@ -224,7 +224,7 @@ func (c *Cluster) Act(name, argument string) {
 	case "hold":
 		if holds := argument == "on"; holds != c.holds {
 			c.holds = holds
-			c.pacer.Release()
+			c.pacer.EndHold()
 		}
 	case "code":
 		c.algorithm = nil
@@ -257,14 +257,14 @@ func (c *Cluster) Act(name, argument string) {
 
 // runAction runs an action, and notes its step or why it took none.
 func (c *Cluster) runAction(do func() string) {
-	before := c.session.Time.Cursor()
+	before := c.session.Timeline.Cursor()
 	msg := do()
-	c.noteResult(msg, c.session.Time.Cursor() != before)
+	c.noteResult(msg, c.session.Timeline.Cursor() != before)
 }
 
 // noteResult describes the step at the cursor if there was one, and shows msg otherwise.
 func (c *Cluster) noteResult(msg string, stepped bool) {
-	at := c.session.Time.Cursor()
+	at := c.session.Timeline.Cursor()
 	c.noteIntervention()
 	c.notesUntil = at.Step
 	switch {
@@ -343,7 +343,7 @@ func (c *Cluster) describeHosts() (hosts []Host) {
 // Frame draws the present moment.
 func (c *Cluster) Frame(landscape bool) Frame {
 	w, moment := c.world(), c.session.Sim.Frame()
-	v := &network.View{At: c.session.Time.Cursor(), Time: &moment, Running: c.running}
+	v := &network.View{At: c.session.Timeline.Cursor(), Time: &moment, Running: c.running}
 	v.Caption, v.HasCaption = c.captionMoment()
 	pic, description := c.layOutPicture(v, landscape)
 	f := Frame{
@@ -354,7 +354,7 @@ func (c *Cluster) Frame(landscape bool) Frame {
 		for _, m := range w.Flight() {
 			delivery := m.Choice(engine.DeliverMsg)
 			label, _ := c.painter.net.Label(w, m.Message)
-			route := narrate.OnScreen(w.System(), " from "+string(m.From)+" to "+string(m.To))
+			route := narrate.WithDisplayNames(w.System(), " from "+string(m.From)+" to "+string(m.To))
 			f.Drops = append(f.Drops, Choice{Text: narrate.Clean(label + route), Line: delivery.Line()})
 		}
 	}

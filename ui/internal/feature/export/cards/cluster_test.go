@@ -234,7 +234,7 @@ func TestSharedRunHasAllSteps(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, want := shared.Choices(), c.session.Time.Cursor().Step; got != want {
+		if got, want := shared.Choices(), c.session.Timeline.Cursor().Step; got != want {
 			t.Errorf("shared %d steps, want %d", got, want)
 		}
 	}
@@ -248,7 +248,7 @@ func TestFirstElectionHasOneCandidate(t *testing.T) {
 		}
 		c.Advance(8 * time.Second)
 		elections := 0
-		for _, p := range c.session.Time.Line() {
+		for _, p := range c.session.Timeline.Line() {
 			if p.Choice.Verb == engine.FireTimer && p.Choice.Kind == "election" {
 				elections++
 			}

@@ -13,7 +13,7 @@ import (
 
 // Pair is the second run of a comparison that a presenter shows.
 type Pair struct {
-	Second   *session.Second
+	Second   *session.SecondRun
 	At       *timeline.Point
 	Asks     bool               // a question of either script is on the screen
 	Contrast narrate.Comparison // otherwise: what the runs answer differently
@@ -34,7 +34,7 @@ type Side struct {
 
 // Compare returns the card for a comparison, given the one that Card returns for the first run.
 func (s *Shown) Compare(first Card, sess *session.Session, p Pair) Compared {
-	points := [2]*timeline.Point{sess.Time.Cursor(), p.At}
+	points := [2]*timeline.Point{sess.Timeline.Cursor(), p.At}
 	if s.second != p.Second {
 		s.second, s.sidePainters = p.Second, newSidePainters(sess, p.Second)
 	}
@@ -61,9 +61,9 @@ func (s *Shown) Compare(first Card, sess *session.Session, p Pair) Compared {
 			side.Outcomes = withoutAnswer(outcomes, p.Contrast.Answers[i])
 		}
 		if haveHistories(points) {
-			drawHistory(&side.Card, history.View{At: points[i], Beside: points[1-i], Asks: withhold, Covers: withhold})
+			drawHistory(&side.Card, history.View{At: points[i], Compared: points[1-i], HasOpenQuestion: withhold, HidesGlobalFacts: withhold})
 		} else {
-			s.sidePainters[i].illustrate(&side.Card, &network.View{View: diagram.View{Asks: withhold, Covers: withhold}, At: points[i]})
+			s.sidePainters[i].illustrate(&side.Card, &network.View{View: diagram.View{HasOpenQuestion: withhold, HidesGlobalFacts: withhold}, At: points[i]})
 		}
 		side.Landscape = nil // a wide page has the two side by side
 	}
@@ -75,13 +75,13 @@ const maxMeasuredSteps = 400
 
 // newSidePainters measures both runs of a presenter's comparison. A second run that takes the steps
 // of the first is measured along the first's script.
-func newSidePainters(sess *session.Session, second *session.Second) (painters [2]*networkPainter) {
-	lines := [2][]*timeline.Point{{sess.Time.Start()}, second.Run}
+func newSidePainters(sess *session.Session, second *session.SecondRun) (painters [2]*networkPainter) {
+	lines := [2][]*timeline.Point{{sess.Timeline.Start()}, second.Points}
 	if story, err := session.StoryOf(sess.Inquiry.OriginalScript()); err == nil && story.Line != nil {
 		lines[0] = story.Line
 	}
-	if second.Run == nil {
-		lines[1] = slices.Concat([]*timeline.Point{second.Counterpart(sess.Time.Start())}, lines[0][1:])
+	if second.Points == nil {
+		lines[1] = slices.Concat([]*timeline.Point{second.Counterpart(sess.Timeline.Start())}, lines[0][1:])
 	}
 	for i, line := range lines {
 		painters[i] = newComparedPainter(line[:min(len(line), maxMeasuredSteps)], followedSizes)

@@ -49,7 +49,7 @@ func (sc *Scenario) addAnnouncements() {
 	for _, step := range sc.schedule.Steps() {
 		if text := findAnnouncement(step); text != "" {
 			before := sc.cards[next-1] // the first step has a card
-			card := session.Card{Text: text, Point: sc.session.Time.Find(step.Point.ID()), Diagram: before.Diagram, Grid: before.Grid, History: before.History}
+			card := session.Card{Text: text, Point: sc.session.Timeline.Find(step.Point.ID()), Diagram: before.Diagram, Grid: before.Grid, History: before.History}
 			sc.cards = slices.Insert(sc.cards, next, card)
 			sc.authored[text] = true
 		}

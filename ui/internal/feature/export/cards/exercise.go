@@ -36,15 +36,15 @@ func Begin(lesson, file, program string, rest func()) (*Exercise, error) {
 			s.Inquiry.Yield = rest
 			s.Journal.OnDemand = true // a look at the exercise leaves no recording
 			s.Journal.Start(program, p.Name, userdata.Recorder(p.Name))
-			s.Lesson.KeepProgress()
+			s.Lesson.EnableProgressSaving()
 		}
 		return s, err
 	}
-	was, kept := session.Was(l.ID)
+	was, kept := session.LoadSavedPlace(l.ID)
 	if was.Scene != file {
 		was, kept = userdata.Place{Scene: file}, nil
 	}
-	r, _, err := session.Return(l, was, kept, begin)
+	r, _, err := session.ReopenAtPlace(l, was, kept, begin)
 	if err != nil {
 		return nil, err
 	}
@@ -56,23 +56,23 @@ func Begin(lesson, file, program string, rest func()) (*Exercise, error) {
 }
 
 func (x *Exercise) isSolved() bool {
-	return slices.ContainsFunc(x.r.Row(), func(c session.Card) bool { return c.Kind == session.Reached })
+	return slices.ContainsFunc(x.r.Cards(), func(c session.Card) bool { return c.Kind == session.SolvedCard })
 }
 
 // Card returns the current card. A Routine one has no choices, and any call of Let goes on from it.
 func (x *Exercise) Card() Card {
 	c, now := x.r.Card(), x.r.Run
-	isUnsaved := now.Journal.Wrong != nil || now.Lesson.Progress.Wrong != nil
+	isUnsaved := now.Journal.WriteErr != nil || now.Lesson.Progress.WriteErr != nil
 	if len(x.routine) > 0 {
-		out := Card{Kind: YourGo, Routine: true, Text: x.routine[0].Text, Turn: &Turn{Pace: now.Lesson.DescribePace(), Begun: true, Unsaved: isUnsaved}}
-		x.illustrateCard(&out, x.routine[0], x.r.At(), nil)
+		out := Card{Kind: YourGo, Routine: true, Text: x.routine[0].Text, Turn: &Turn{Pace: now.Lesson.DescribeStepsTaken(), Begun: true, Unsaved: isUnsaved}}
+		x.illustrateCard(&out, x.routine[0], x.r.CardIndex(), nil)
 		return out
 	}
-	x.choices = diagram.Ordered(now.Time.Cursor().World, x.r.Choices(false))
-	out := Card{Kind: YourGo, Text: withButtonNames(c.Text), Turn: &Turn{Hint: x.hint, Begun: x.r.Restarts(), Unsaved: isUnsaved}}
+	x.choices = diagram.SortByRow(now.Timeline.Cursor().World, x.r.Choices(false))
+	out := Card{Kind: YourGo, Text: withButtonNames(c.Text), Turn: &Turn{Hint: x.hint, Begun: x.r.CanRestart(), Unsaved: isUnsaved}}
 	x.illustrate(&out, x.choices)
 	if x.isSolved() {
-		out.Kind, out.Title, out.Pace = Solved, "★ "+now.Lesson.DescribeResult(), now.Lesson.DescribePace()
+		out.Kind, out.Title, out.Pace = Solved, "★ "+now.Lesson.DescribeResult(), now.Lesson.DescribeStepsTaken()
 		return out
 	}
 	if c.Text == "" {
@@ -81,7 +81,7 @@ func (x *Exercise) Card() Card {
 	for _, p := range now.Lesson.GoalParts() {
 		out.Parts = append(out.Parts, p.Mark+" "+p.Text)
 	}
-	out.Lost, out.Pace = withButtonNames(x.r.OutOfReach()), now.Lesson.DescribePace()
+	out.Lost, out.Pace = withButtonNames(x.r.ExplainLostGoal()), now.Lesson.DescribeStepsTaken()
 	out.Choices = x.describeChoices(x.choices, false)
 	faults := x.r.Choices(true)
 	out.Choices = append(out.Choices, x.describeChoices(faults, true)...)
@@ -90,7 +90,7 @@ func (x *Exercise) Card() Card {
 }
 
 func (x *Exercise) describeChoices(all []engine.Choice, faults bool) (out []Choice) {
-	for i, text := range Choices(x.r.Run.Time.Cursor().World, all) {
+	for i, text := range Choices(x.r.Run.Timeline.Cursor().World, all) {
 		c := Choice{Text: text, Fault: faults, Line: all[i].Line()}
 		if verb := all[i].Verb; verb == engine.CrashHost || verb == engine.RestartHost {
 			c.Host = string(all[i].From)
@@ -105,7 +105,7 @@ func Choices(w *engine.World, all []engine.Choice) []string {
 	out := make([]string, len(all))
 	for i, c := range all {
 		if c.Verb != engine.NoVerb {
-			out[i] = cmp.Or(diagram.DescribeDelivery(w, c), narrate.Clean(explain.Move(w, c)))
+			out[i] = cmp.Or(diagram.DescribeDelivery(w, c), narrate.Clean(explain.FormatInstruction(w, c)))
 		}
 	}
 	return out
@@ -122,24 +122,24 @@ func (x *Exercise) Let(n int) {
 	}
 	x.r.Take(x.choices[n-1])
 	x.hint, x.routine = "", x.r.RoutineSteps()
-	x.r.Keep()
+	x.r.SavePlace()
 }
 
 // Back undoes the last step, or all steps since the goal became unreachable.
 func (x *Exercise) Back() {
 	x.routine = nil
-	if x.r.Card().Kind == session.YourTurn && x.r.Restarts() {
+	if x.r.Card().Kind == session.ExerciseCard && x.r.CanRestart() {
 		x.hint = ""
 		_ = x.r.Back() // cannot fail: no other scene is opened
-		x.r.Keep()
+		x.r.SavePlace()
 	}
 }
 
 // Again restarts the exercise.
 func (x *Exercise) Again() error {
 	x.hint, x.routine = "", nil
-	err := x.r.Again()
-	x.r.Keep()
+	err := x.r.Restart()
+	x.r.SavePlace()
 	return err
 }
 
@@ -148,18 +148,18 @@ func (x *Exercise) Retry() { x.r.Run.Journal.Retry() }
 
 // Help reveals one more hint.
 func (x *Exercise) Help() {
-	if given, _ := x.r.Run.Lesson.TakeHint(); x.r.Card().Kind == session.YourTurn && len(given) > 0 {
+	if given, _ := x.r.Run.Lesson.TakeHint(); x.r.Card().Kind == session.ExerciseCard && len(given) > 0 {
 		x.hint = withButtonNames(given[len(given)-1])
-		if i := slices.Index(diagram.Ordered(x.r.Run.Time.Cursor().World, x.r.Choices(false)), x.r.Run.Lesson.HintedMove()); i >= 0 {
+		if i := slices.Index(diagram.SortByRow(x.r.Run.Timeline.Cursor().World, x.r.Choices(false)), x.r.Run.Lesson.HintedMove()); i >= 0 {
 			x.hint += fmt.Sprintf(" Choose number %d.", i+1)
 		}
-		x.r.Keep()
+		x.r.SavePlace()
 	}
 }
 
 // Coach returns the search that checks whether the goal is still reachable, or nil if that is
 // known.
-func (x *Exercise) Coach() func() session.Coached { return x.r.Run.Lesson.NewGoalSearch() }
+func (x *Exercise) Coach() func() session.GoalSearchResult { return x.r.Run.Lesson.NewGoalSearch() }
 
 // Learned stores the result of that search.
-func (x *Exercise) Learned(c session.Coached) { x.r.Run.Lesson.StoreGoalSearch(c) }
+func (x *Exercise) Learned(c session.GoalSearchResult) { x.r.Run.Lesson.StoreGoalSearch(c) }

@@ -113,7 +113,7 @@ func TestSolutionStepsAreOffered(t *testing.T) {
 					}
 					seen[c.Text] = true
 				}
-				c, _ := x.r.Run.Time.Cursor().World.Resolve(step)
+				c, _ := x.r.Run.Timeline.Cursor().World.Resolve(step)
 				n := slices.Index(x.choices, c)
 				if n < 0 {
 					t.Fatalf("%s: the solution's step %s is not offered", p.Name, step.Line())

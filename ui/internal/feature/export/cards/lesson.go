@@ -12,7 +12,7 @@ import (
 )
 
 // kindNames maps the kinds of cards to the values of Card.Kind.
-var kindNames = map[session.CardKind]string{session.Asking: Ask, session.Trying: Try, session.YourTurn: YourGo, session.Reached: Solved, session.Closing: End}
+var kindNames = map[session.CardKind]string{session.QuestionCard: Ask, session.TrialCard: Try, session.ExerciseCard: YourGo, session.SolvedCard: Solved, session.RecapCard: End}
 
 // lessonExporter walks through a lesson, answering correctly and solving the exercise with its
 // reference solution.
@@ -37,15 +37,15 @@ func Tell(l presets.Lesson) (*Lesson, error) {
 	e := &lessonExporter{painter: painter{r: r}, out: &Lesson{ID: l.ID, Rewordings: l.Rewordings()}}
 	for over := false; !over; {
 		e.addCards()
-		was := r.Found()
+		was := r.IsInCounterexample()
 		if err := e.completeCard(); err != nil {
 			return nil, err
 		}
-		if (r.Card().Kind == session.Reached && e.lastCard().Kind == YourGo) || (r.Found() && !was) {
+		if (r.Card().Kind == session.SolvedCard && e.lastCard().Kind == YourGo) || (r.IsInCounterexample() && !was) {
 			continue // already on the next card
 		}
 		msg := ""
-		if msg, over, err = r.Onward(); err != nil || (msg != "" && !was) {
+		if msg, over, err = r.Advance(); err != nil || (msg != "" && !was) {
 			return nil, fmt.Errorf("lesson %s does not go on: %s: %w", l.ID, msg, err)
 		}
 	}
@@ -59,7 +59,7 @@ func (e *lessonExporter) lastCard() *Card { return &e.out.Cards[len(e.out.Cards)
 func (e *lessonExporter) addCards() {
 	routine := e.r.RoutineSteps()
 	for i, c := range routine {
-		if c.Kind != session.YourTurn { // the page's program plays those of an exercise
+		if c.Kind != session.ExerciseCard { // the page's program plays those of an exercise
 			e.addCard(c, len(routine)-i)
 		}
 	}
@@ -70,20 +70,20 @@ func (e *lessonExporter) addCards() {
 func (e *lessonExporter) addCard(c session.Card, before int) {
 	place := e.r.Place()
 	place.Seen, place.Of = e.r.Progress()
-	if !e.r.Found() {
+	if !e.r.IsInCounterexample() {
 		place.Card -= before
 	}
-	out := Card{Kind: kindNames[c.Kind], Title: c.Title, Text: withButtonNames(c.Text), At: e.cardAddress(c), Scene: place.Scene, Card: place.Card, Seen: place.Seen, Of: place.Of, Found: e.r.Found(), Crash: string(c.Crash)}
+	out := Card{Kind: kindNames[c.Kind], Title: c.Title, Text: withButtonNames(c.Text), At: e.cardAddress(c), Scene: place.Scene, Card: place.Card, Seen: place.Seen, Of: place.Of, Found: e.r.IsInCounterexample(), Crash: string(c.Crash)}
 	out.Routine = c.Routine
-	if c.Kind == session.Trying {
+	if c.Kind == session.TrialCard {
 		if _, isOn := c.Entry.Rule(); isOn {
 			e.ruleOn = place.Scene
 		}
 	}
-	if warning := narrate.Alterations(c.Point.State().System()); warning != "" && e.ruleOn != place.Scene {
+	if warning := narrate.DescribeAlterations(c.Point.State().System()); warning != "" && e.ruleOn != place.Scene {
 		out.Status = []Remark{{warning, toneBad}}
 	}
-	e.illustrateCard(&out, c, e.r.At()-before, nil)
+	e.illustrateCard(&out, c, e.r.CardIndex()-before, nil)
 	e.table.internCard(&out)
 	if c.Verdict != "" {
 		out.Outcomes = []Remark{{"✗ " + c.Verdict, toneBad}}
@@ -91,18 +91,18 @@ func (e *lessonExporter) addCard(c session.Card, before int) {
 	}
 	head := &e.r.Run.Script.Head.Lesson
 	switch c.Kind {
-	case session.Asking:
+	case session.QuestionCard:
 		fillQuestion(&out, c.Entry)
-	case session.Trying:
+	case session.TrialCard:
 		out.Text = strings.TrimSpace(c.Text + " " + Trial(c))
-	case session.YourTurn:
+	case session.ExerciseCard:
 		out.Title, out.Text = titleTurn, narrate.Clean(head.Task)
 		for _, p := range e.r.Run.Lesson.GoalParts() {
 			out.Parts = append(out.Parts, p.Text)
 		}
-	case session.Reached:
-		out.Title = fmt.Sprintf("It can end like this, after %s", narrate.Steps(e.r.Run.Lesson.StepsTaken()))
-	case session.Closing:
+	case session.SolvedCard:
+		out.Title = fmt.Sprintf("It can end like this, after %s", narrate.FormatSteps(e.r.Run.Lesson.StepsTaken()))
+	case session.RecapCard:
 		out.Title = "To keep"
 		for _, s := range e.r.Lesson.Exercise().Head.Lesson.Sources {
 			out.Parts = append(out.Parts, "Source: "+narrate.Clean(s))
@@ -125,7 +125,7 @@ var buttons = map[string]string{"forward": "“Next”", "take": "“Next”", "
 
 // withButtonNames replaces each {action} in text by its button.
 func withButtonNames(text string) string {
-	return narrate.Braces(text, func(action string) (string, bool) {
+	return narrate.ExpandBraces(text, func(action string) (string, bool) {
 		name, ok := buttons[action]
 		return name, ok
 	})
@@ -136,11 +136,11 @@ func withButtonNames(text string) string {
 func (e *lessonExporter) cardAddress(c session.Card) string {
 	name := e.r.Lesson.Scenes[e.r.Scene].Name
 	switch {
-	case e.r.Found():
+	case e.r.IsInCounterexample():
 		return e.lastCard().At
 	case e.solved == name:
 		return name // resumes at the student's saved place
-	case c.Kind == session.YourTurn:
+	case c.Kind == session.ExerciseCard:
 		return name + "@" + session.AtEnd
 	}
 	return name + "@" + c.Point.ID()
@@ -150,17 +150,17 @@ func (e *lessonExporter) cardAddress(c session.Card) string {
 func (e *lessonExporter) completeCard() error {
 	c := e.r.Card()
 	switch c.Kind {
-	case session.Asking:
-		e.r.Answer(1 + slices.IndexFunc(e.r.Order(c.Entry), func(n int) bool { return c.Entry.Answers[n].Right }))
+	case session.QuestionCard:
+		e.r.Answer(1 + slices.IndexFunc(e.r.AnswerOrder(c.Entry), func(n int) bool { return c.Entry.Answers[n].Right }))
 		revealed := &Card{}
 		e.illustrate(revealed, nil)
 		e.table.internCard(revealed)
 		if !slices.Equal(revealed.Picture, e.lastCard().Picture) {
 			e.lastCard().Revealed, e.lastCard().Settled = revealed, revealed.Picture
 		}
-	case session.Trying:
+	case session.TrialCard:
 		return e.runTrial()
-	case session.YourTurn:
+	case session.ExerciseCard:
 		return e.solveExercise()
 	}
 	return nil
@@ -168,7 +168,7 @@ func (e *lessonExporter) completeCard() error {
 
 // runTrial runs the card's search, and opens the counterexample if there is one.
 func (e *lessonExporter) runTrial() error {
-	search, err := e.r.Run.Lesson.StartTrial(e.r.ToTry(), presets.Protocols())
+	search, err := e.r.Run.Lesson.StartTrial(e.r.PendingTrial(), presets.Protocols())
 	if err != nil {
 		return err
 	}
@@ -177,10 +177,10 @@ func (e *lessonExporter) runTrial() error {
 		return fmt.Errorf("lesson %s finds nothing out: %s", e.r.Lesson.ID, msg)
 	}
 	e.lastCard().Because = narrate.Clean(e.r.Run.Lesson.Trials[entry])
-	if found.Walk == nil {
+	if found.Counterexample == nil {
 		return nil
 	}
-	return e.r.Through(found, func(s *script.Script) (*session.Session, error) { return session.Open(s, presets.Protocols()) })
+	return e.r.EnterCounterexample(found, func(s *script.Script) (*session.Session, error) { return session.Open(s, presets.Protocols()) })
 }
 
 // solveExercise takes the steps of the lesson's reference solution.
@@ -188,8 +188,8 @@ func (e *lessonExporter) solveExercise() error {
 	for _, c := range e.r.Run.Script.Head.Lesson.Solution {
 		e.r.Run.Take(c)
 	}
-	e.r.Judge()
-	if e.r.Card().Kind == session.YourTurn {
+	e.r.ShowCardIfSolved()
+	if e.r.Card().Kind == session.ExerciseCard {
 		return fmt.Errorf("the exercise of lesson %s is not solved by its solution", e.r.Lesson.ID)
 	}
 	e.solved = e.r.Lesson.Scenes[e.r.Scene].Name

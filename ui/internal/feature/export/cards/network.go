@@ -63,10 +63,10 @@ func (p *networkPainter) chooseSize(sizes []gridSize, samples []*engine.World) g
 // isCramped reports whether a card loses its frame or some text at a size, or needs at least two
 // rows more than in the largest picture.
 func (p *networkPainter) isCramped(w *engine.World, size gridSize) bool {
-	v, largest := &network.View{View: diagram.View{World: w, Quiet: true}}, landscapeSizes[len(landscapeSizes)-1]
+	v, largest := &network.View{View: diagram.View{World: w, HidesMessages: true}}, landscapeSizes[len(landscapeSizes)-1]
 	roomy := p.net.Layout(v, largest.columns, largest.rows).Cards
 	for i, c := range p.net.Layout(v, size.columns, size.rows).Cards {
-		if c.Cut || c.Hidden > 0 || c.Frame == network.NoFrame || len(c.Texts) > len(roomy[i].Texts)+1 {
+		if c.IsTruncated || c.Hidden > 0 || c.Frame == network.NoFrame || len(c.Texts) > len(roomy[i].Texts)+1 {
 			return true
 		}
 	}
@@ -109,7 +109,7 @@ func (p *networkPainter) describe(v *network.View) string {
 
 // summarize returns the items of the status line.
 func (p *networkPainter) summarize(v *network.View) (items []Remark) {
-	for _, item := range p.net.Summary(v) {
+	for _, item := range p.net.StatusForExport(v) {
 		tone := map[network.Style]string{network.Good: toneGood, network.Warning: toneWarning}[item.Long[0].Style.Role()]
 		items = append(items, Remark{item.Long.String(), tone})
 	}

@@ -39,7 +39,7 @@ func Looks() string {
 type painter struct {
 	r      *session.Reader
 	axis   *diagram.Axis
-	stage  diagram.Stage
+	stage  diagram.SharedLayout
 	width  int
 	height int
 
@@ -50,7 +50,7 @@ type painter struct {
 
 // illustrate draws the reader's current card into out. The choices in press get tap targets.
 func (p *painter) illustrate(out *Card, press []engine.Choice) {
-	p.illustrateCard(out, p.r.Card(), p.r.At(), press)
+	p.illustrateCard(out, p.r.Card(), p.r.CardIndex(), press)
 }
 
 // illustrateCard is illustrate for card c, which has the index at.
@@ -86,7 +86,7 @@ func (p *painter) fitScenes(all []*diagram.Scene) {
 	for p.width < maxPictureWidth && slices.ContainsFunc(all, p.isTooNarrow) {
 		p.width += 10
 	}
-	for size := range diagram.Least + 1 {
+	for size := range diagram.Densest + 1 {
 		p.reserveRows(all, size)
 		if p.height*pictureWidth <= pictureHeight*p.width {
 			break
@@ -96,22 +96,22 @@ func (p *painter) fitScenes(all []*diagram.Scene) {
 
 // isTooNarrow reports whether the columns of s do not fit in the current width.
 func (p *painter) isTooNarrow(s *diagram.Scene) bool {
-	plan := s.Place(vector.Ruler, p.width, anyHeight, diagram.Stage{})
-	return plan.Folded() || slices.ContainsFunc(plan.Placed, func(o diagram.Placed) bool { return o.What == diagram.Lane && o.X+o.W+vector.Ruler.Edge > p.width })
+	plan := s.Place(vector.Ruler, p.width, anyHeight, diagram.SharedLayout{})
+	return plan.Folded() || slices.ContainsFunc(plan.Placed, func(o diagram.Placed) bool { return o.Kind == diagram.Lane && o.X+o.W+vector.Ruler.Edge > p.width })
 }
 
 // reserveRows sets the stage so that each row has the greatest height that it needs in any of the
 // scenes.
-func (p *painter) reserveRows(all []*diagram.Scene, size diagram.Size) {
-	on := diagram.Stage{Size: size}
+func (p *painter) reserveRows(all []*diagram.Scene, size diagram.Density) {
+	on := diagram.SharedLayout{Density: size}
 	for _, s := range all {
-		plan := s.Place(vector.Ruler, p.width, anyHeight, diagram.Stage{Size: size})
+		plan := s.Place(vector.Ruler, p.width, anyHeight, diagram.SharedLayout{Density: size})
 		on.Top = max(on.Top, plan.Top)
-		for k, tall := range plan.Tall {
-			if k == len(on.Tall) {
-				on.Tall = append(on.Tall, 0)
+		for k, tall := range plan.RowHeights {
+			if k == len(on.RowHeights) {
+				on.RowHeights = append(on.RowHeights, 0)
 			}
-			on.Tall[k] = max(on.Tall[k], tall)
+			on.RowHeights[k] = max(on.RowHeights[k], tall)
 		}
 	}
 	p.stage, p.height = on, 0
@@ -122,7 +122,7 @@ func (p *painter) reserveRows(all []*diagram.Scene, size diagram.Size) {
 
 func (p *painter) viewOf(c session.Card, at int, press []engine.Choice) *diagram.View {
 	v := View(p.r.Story(), c, at)
-	v.Press, v.Asks = press, c.Kind == session.Asking && p.r.Run.Lesson.Answers[c.Entry] == 0
+	v.NumberedChoices, v.HasOpenQuestion = press, c.Kind == session.QuestionCard && p.r.Run.Lesson.Answers[c.Entry] == 0
 	return v
 }
 

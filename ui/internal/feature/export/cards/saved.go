@@ -19,7 +19,7 @@ type SavedCluster struct {
 // Save returns the run with all its branches.
 func (c *Cluster) Save() SavedCluster {
 	s := c.session
-	return SavedCluster{Protocol: c.name, Seed: s.Sim.Seed, Quorums: c.describeQuorums(), Recording: s.Journal.Whole(), Point: s.Time.Cursor().ID()}
+	return SavedCluster{Protocol: c.name, Seed: s.Sim.Seed, Quorums: c.describeQuorums(), Recording: s.Journal.CompleteText(), Point: s.Timeline.Cursor().ID()}
 }
 
 // Restore returns a paused cluster with the saved run.
@@ -39,12 +39,12 @@ func (saved *SavedCluster) Restore() (*Cluster, error) {
 	}
 
 	s := c.session
-	if !s.Journal.Retake(recording) {
+	if !s.Journal.ReplayRecording(recording) {
 		return nil, errors.New("this release cannot repeat the run")
 	}
-	switch p := s.Time.Find(saved.Point); {
+	switch p := s.Timeline.Find(saved.Point); {
 	case p == nil:
-	case p.On(s.Time.Line()):
+	case p.On(s.Timeline.Line()):
 		s.Seek(p.Step)
 	default:
 		s.Jump(p)

@@ -52,13 +52,13 @@ func OpenScenario(name string, s *script.Script) (*Scenario, error) {
 	sc := &Scenario{name: name, head: &sess.Script.Head, session: sess}
 	sess.Begin()
 	for e := sess.NextUnrevealedMove(); e != nil; e = sess.NextUnrevealedMove() {
-		before := sess.Time.Cursor()
-		if msg := sess.FollowScript(); e.Kind != script.Back && sess.Time.Cursor() == before && sess.NextUnrevealedMove() == nil {
+		before := sess.Timeline.Cursor()
+		if msg := sess.FollowScript(); e.Kind != script.Back && sess.Timeline.Cursor() == before && sess.NextUnrevealedMove() == nil {
 			sc.problem = narrate.Clean(msg)
 		}
 	}
-	start := sess.Time.Start()
-	sc.cards = slices.DeleteFunc(sess.Lesson.Cards(), func(c session.Card) bool { return c.Kind == session.Trying || (c.Text == "" && c.Entry == nil) })
+	start := sess.Timeline.Start()
+	sc.cards = slices.DeleteFunc(sess.Lesson.Cards(), func(c session.Card) bool { return c.Kind == session.TrialCard || (c.Text == "" && c.Entry == nil) })
 	if len(sc.cards) == 0 || sc.cards[0].Point != start {
 		intro := session.Card{Text: cmp.Or(narrate.Clean(sc.head.Summary), "The start of the run."), Point: start}
 		sc.cards = slices.Insert(sc.cards, 0, intro)
@@ -108,11 +108,11 @@ func (sc *Scenario) Illustrated() *Lesson {
 func (sc *Scenario) outlineCard(i int) Card {
 	c := sc.cards[i]
 	out := Card{Kind: kindNames[c.Kind], Title: c.Title, Text: withButtonNames(c.Text), At: sc.name + "@" + c.Point.ID(), Step: c.Point.Step, Mark: c.Point.Name}
-	if c.Kind == session.Asking {
+	if c.Kind == session.QuestionCard {
 		fillQuestion(&out, c.Entry)
 		order := quiz.Order(c.Entry)
 		if sc.session.Script.Head.Lesson.ID != "" {
-			order = narrate.Order("", c.Entry)
+			order = narrate.ShuffleAnswers("", c.Entry)
 		}
 		inFile := slices.Clone(out.Answers)
 		for place, i := range order {
@@ -141,7 +141,7 @@ func (sc *Scenario) outlineCard(i int) Card {
 // the questions at that step have been answered.
 func (sc *Scenario) Card(i int) Card {
 	out := sc.outlineCard(i)
-	asks := sc.cards[i].Kind == session.Asking
+	asks := sc.cards[i].Kind == session.QuestionCard
 	sc.illustrate(&out, i, asks || sc.precedesQuestion(i))
 	if asks && !sc.precedesQuestion(i) {
 		out.Revealed = &Card{}
@@ -157,7 +157,7 @@ func (sc *Scenario) precedesQuestion(i int) bool {
 		if c.Point != sc.cards[i].Point {
 			break
 		}
-		if c.Kind == session.Asking && !sc.followsViolation(c) {
+		if c.Kind == session.QuestionCard && !sc.followsViolation(c) {
 			return true
 		}
 	}
@@ -167,7 +167,7 @@ func (sc *Scenario) precedesQuestion(i int) bool {
 // followsViolation reports whether a question comes after its step's violation has been shown, as on the screen. In a
 // lesson, the author decides what is seen first.
 func (sc *Scenario) followsViolation(question session.Card) bool {
-	return sc.head.Lesson.ID == "" && narrate.NewViolation(question.Point) >= 0 && narrate.OutcomeComesFirst(question.Point, question.Entry)
+	return sc.head.Lesson.ID == "" && narrate.FindNewViolation(question.Point) >= 0 && narrate.OutcomeComesFirst(question.Point, question.Entry)
 }
 
 // nameEnding returns the name of the ending that card i belongs to, or "". A card on the way to a what-if has none:
@@ -241,11 +241,11 @@ func (sc *Scenario) revealsStep(i int) bool {
 func (sc *Scenario) viewOfCard(i int, hidesAnswer bool) *network.View {
 	c := sc.cards[i]
 	v := NetworkView(c, stateView(c))
-	v.Asks = hidesAnswer // a question is open, so counts such as "2 of 3" are not spelled out
+	v.HasOpenQuestion = hidesAnswer // a question is open, so counts such as "2 of 3" are not spelled out
 
 	// This hides what no node knows, such as that a value is chosen, unless the previous card has shown it.
-	v.Covers = hidesAnswer && (c.Kind != session.Asking || sc.revealsStep(i) || !sc.followsViolation(c))
-	sc.use.SetAside(v, c.Point)
+	v.HidesGlobalFacts = hidesAnswer && (c.Kind != session.QuestionCard || sc.revealsStep(i) || !sc.followsViolation(c))
+	sc.use.MarkAbandoned(v, c.Point)
 
 	// The messages of the next few steps always keep their labels, because the text is about to mention them.
 	v.Awaited = sc.comingChoices(i)
@@ -292,7 +292,7 @@ func (sc *Scenario) showsCursor() bool { return sc.name != "" && sc.head.Encodin
 // stateView returns the state of a card, with what its text is about.
 func stateView(c session.Card) *diagram.View {
 	subject := c.Subject()
-	v := &diagram.View{World: c.Point.State(), Named: subject.Nodes, Speaks: subject.Columns}
+	v := &diagram.View{World: c.Point.State(), MentionedNodes: subject.Nodes, MentionedColumns: subject.Columns}
 	if c.Point.Parent != nil {
 		v.Before = c.Point.Parent.State()
 	}
@@ -325,7 +325,7 @@ func (sc *Scenario) drawGrid(out *Card, v diagram.View) {
 // describeOutcomes returns what the step to a point brought about, and the rule behind the step.
 func describeOutcomes(at *timeline.Point) (outcomes []Remark, why string) {
 	account := narrate.Tell(at)
-	for _, e := range account.BesideWhy() {
+	for _, e := range account.EventsBesideReason() {
 		var tone string
 		switch {
 		case e.IsAside: // a side remark has no colour

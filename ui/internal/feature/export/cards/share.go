@@ -18,11 +18,11 @@ func (c *Cluster) Share() (fragment, file string, err error) {
 		return "", "", err
 	}
 
-	doc := rundoc.Open(snapshot, c.session.Time.Start().State())
+	doc := rundoc.Open(snapshot, c.session.Timeline.Start().State())
 	tour := doc.Tour(rundoc.View{})
-	fragment, err = link.Of(tour.Script(rundoc.Form{End: doc.End()}))
+	fragment, err = link.Of(tour.Script(rundoc.ScriptOptions{End: doc.End()}))
 	if errors.Is(err, link.ErrLong) && snapshot.Choices() <= maxLinkedSteps {
-		fragment, err = link.Of(tour.Script(rundoc.Form{End: doc.End(), ShortSteps: true}))
+		fragment, err = link.Of(tour.Script(rundoc.ScriptOptions{End: doc.End(), ShortSteps: true}))
 	}
 	if errors.Is(err, link.ErrLong) {
 		return "", snapshot.Print(), nil

@@ -22,14 +22,14 @@ type Shown struct {
 	painter
 	net          *networkPainter
 	use          scriptuse.Use
-	second       *session.Second // of the latest comparison
+	second       *session.SecondRun // of the latest comparison
 	sidePainters [2]*networkPainter
 }
 
 // Show returns a Shown for session s.
 func Show(s *session.Session) *Shown {
 	f := &Shown{painter: painter{width: pictureWidth, axis: &diagram.Axis{}}}
-	worlds := []*engine.World{s.Time.Start().World}
+	worlds := []*engine.World{s.Timeline.Start().World}
 	if story, err := session.StoryOf(s.Inquiry.OriginalScript()); err == nil { // cannot fail: s was opened from it
 		f.axis = diagram.Measure(story.Line)
 		for _, p := range story.Line {
@@ -44,7 +44,7 @@ func Show(s *session.Session) *Shown {
 // Card returns the card for the cursor of s. counts holds the votes per answer, for questions whose
 // votes are shown.
 func (s *Shown) Card(sess *session.Session, counts map[*script.Entry][]int) Card {
-	at, open := sess.Time.Cursor(), sess.Lesson.Question()
+	at, open := sess.Timeline.Cursor(), sess.Lesson.Question()
 	heading := sess.Moments.HeadingAt(sess.Script, at)
 	c := Card{At: at.ID(), Title: cmp.Or(heading.Title, narrate.Clean(strings.Join(sess.Lesson.Titles(), " · ")))}
 	for _, e := range sess.Lesson.VisibleEntries() {
@@ -70,7 +70,7 @@ func (s *Shown) Card(sess *session.Session, counts map[*script.Entry][]int) Card
 		}
 	}
 	if c.Kind == "" && c.Says == nil && at.Parent != nil {
-		c.Says = []string{session.Did(at)}
+		c.Says = []string{session.SummarizeStep(at)}
 	}
 	if c.Kind == "" && c.Says == nil {
 		c.Says = []string{narrate.Clean(sess.Script.Head.Summary)}
@@ -82,7 +82,7 @@ func (s *Shown) Card(sess *session.Session, counts map[*script.Entry][]int) Card
 // addPicture draws the state at the cursor into c. While a question is open, it hides what might
 // answer it.
 func (s *Shown) addPicture(sess *session.Session, c *Card, asks bool) {
-	at, v := sess.Time.Cursor(), diagram.View{Asks: asks, Covers: asks && sess.Lesson.HidesOutcome()}
+	at, v := sess.Timeline.Cursor(), diagram.View{HasOpenQuestion: asks, HidesGlobalFacts: asks && sess.Lesson.HidesOutcome()}
 	switch picture.Choose(sess.Lesson.ShowsGrid(), at) {
 	case picture.History:
 		drawHistory(c, historyView(at, sess.Lesson.ScriptedHistory(), &v))
@@ -91,7 +91,7 @@ func (s *Shown) addPicture(sess *session.Session, c *Card, asks bool) {
 	default:
 		view := &network.View{View: v, At: at, Highlight: sess.Lesson.Subject().Nodes}
 		if !sess.HasLeftScript() && !sess.IsTimed() {
-			s.use.SetAside(view, at)
+			s.use.MarkAbandoned(view, at)
 		}
 		s.net.illustrate(c, view)
 	}
@@ -110,7 +110,7 @@ func (p *painter) drawGrid(c *Card, at *timeline.Point, v *diagram.View) {
 	}
 	var plan *diagram.Plan
 	c.Shapes, plan = p.drawScene(picture, pictureHeight*p.width/pictureWidth)
-	p.stage.Size, p.stage.Top = max(p.stage.Size, plan.Size), max(p.stage.Top, plan.Top) // never shrink, so that little moves
+	p.stage.Density, p.stage.Top = max(p.stage.Density, plan.Density), max(p.stage.Top, plan.Top) // never shrink, so that little moves
 	p.height = max(p.height, plan.H)
 	c.Wide, c.High = p.width, p.height
 }

@@ -38,7 +38,7 @@ func (c *Cluster) layOutTimeline(landscape bool) *timelineRow {
 	if landscape {
 		width = webtimeline.LandscapeWidth
 	}
-	outline, step := c.pacer.Outline(), c.session.Time.Cursor().Step
+	outline, step := c.pacer.Outline(), c.session.Timeline.Cursor().Step
 	outline.FaultsFirst = true
 	c.row = outline.LayOut(width)
 	row := webtimeline.Of(&c.row)
@@ -55,7 +55,7 @@ func (c *Cluster) layOutTimeline(landscape bool) *timelineRow {
 // captionMoment returns the key moment that the caption tells, or nil. hasCaption is false if captions are off, there has
 // been none, or the notes are newer.
 func (c *Cluster) captionMoment() (m *moments.Moment, hasCaption bool) {
-	m = c.session.Moments.Caption(c.session.Time.Cursor())
+	m = c.session.Moments.Caption(c.session.Timeline.Cursor())
 	if m == nil || (!c.captions && !c.isDemo) || (c.notes != nil && m.Step < c.notesUntil) {
 		return nil, false
 	}
@@ -102,7 +102,7 @@ func (c *Cluster) seekStep(step int) {
 // seekNextMoment goes to the next key moment, and takes new steps if it must.
 func (c *Cluster) seekNextMoment() {
 	step, known := c.pacer.NextStop()
-	if known || step-c.session.Time.Cursor().Step > pace.MaxSearchSteps {
+	if known || step-c.session.Timeline.Cursor().Step > pace.MaxSearchSteps {
 		c.seekStep(step)
 		return
 	}

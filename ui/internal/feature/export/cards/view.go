@@ -15,15 +15,15 @@ import (
 // View returns the input for drawing card c of a lesson. at is the card's index;
 // those of the exercise and after it lie beyond the story.
 func View(story *session.Story, c session.Card, at int) *diagram.View {
-	v := &diagram.View{World: c.Point.World, Early: slices.Contains(strings.Fields(c.Hidden), "vectors")}
+	v := &diagram.View{World: c.Point.World, HidesVersions: slices.Contains(strings.Fields(c.Hidden), "vectors")}
 	subject := c.Subject()
-	v.Named, v.Speaks = subject.Nodes, subject.Columns
+	v.MentionedNodes, v.MentionedColumns = subject.Nodes, subject.Columns
 	if c.Point.Parent != nil {
 		v.Before = c.Point.Parent.World
 	}
-	if c.Kind != session.YourTurn && at < len(story.Cards) && len(v.World.Flight()) > maxUnabridgedMessages {
+	if c.Kind != session.ExerciseCard && at < len(story.Cards) && len(v.World.Flight()) > maxUnabridgedMessages {
 		then := story.Cards[at].Then
-		v.Spare = func(m *engine.Message) bool {
+		v.IsObsolete = func(m *engine.Message) bool {
 			return !isMentioned(m, v) && !slices.ContainsFunc(then, func(c engine.Choice) bool {
 				return c.Verb == engine.DeliverMsg && c.From == m.From && c.To == m.To && (c.Kind == "" || c.Kind == m.Kind) && (c.Key == "" || c.Key == m.Key)
 			})
@@ -38,18 +38,18 @@ const maxUnabridgedMessages = 3
 // isMentioned reports whether the card's text names the sender of a request, or both ends of a reply.
 func isMentioned(m *engine.Message, v *diagram.View) bool {
 	kind := v.World.System().Protocol().Kind(m.Kind)
-	return slices.Contains(v.Named, m.From) && (slices.Contains(v.Named, m.To) || (kind != nil && !kind.Reply))
+	return slices.Contains(v.MentionedNodes, m.From) && (slices.Contains(v.MentionedNodes, m.To) || (kind != nil && !kind.Reply))
 }
 
 // NetworkView returns the input for drawing card c as a network, given its View.
 func NetworkView(c session.Card, v *diagram.View) *network.View {
-	out := &network.View{View: *v, At: c.Point, Highlight: v.Named, NamesDots: true}
+	out := &network.View{View: *v, At: c.Point, Highlight: v.MentionedNodes, NamesDots: true}
 	isPassedOver := func(h engine.HostID) bool {
-		return !slices.Contains(v.Named, engine.NodeID(h)) && !slices.Contains(strings.Fields(c.Hidden), string(h))
+		return !slices.Contains(v.MentionedNodes, engine.NodeID(h)) && !slices.Contains(strings.Fields(c.Hidden), string(h))
 	}
 	switch {
 	case c.Verdict != "":
-		out.Highlight, out.AtFault = nil, runningNodes(v.World, v.Named)
+		out.Highlight, out.AtFault = nil, runningNodes(v.World, v.MentionedNodes)
 	case c.Hidden != "" && !slices.ContainsFunc(v.World.System().Hosts(), isPassedOver):
 		out.Highlight = nil // the text names every card, and so singles out none
 	}
@@ -73,7 +73,7 @@ const (
 	noteTryRule = "Try it: switch the rule “%s” %s, and let the model checker try every order of the messages."
 )
 
-// Trial returns the instruction for a card of kind session.Trying.
+// Trial returns the instruction for a card of kind session.TrialCard.
 func Trial(c session.Card) string {
 	rule, on := c.Entry.Rule()
 	if rule == "" {

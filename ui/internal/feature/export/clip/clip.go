@@ -25,18 +25,20 @@ type Clip struct {
 
 // Kept returns all of r that is public, whatever its trim: no undone or removed step, and no private text.
 func Kept(r *transcript.Run) *transcript.Run {
-	return r.Show(rundoc.View{Untrimmed: true}, rundoc.Form{End: r.End})
+	return r.Show(rundoc.View{Untrimmed: true}, rundoc.ScriptOptions{End: r.End})
 }
 
 // Of returns what an audience sees of r: its public part, within the user's trim.
-func Of(r *transcript.Run) (*Clip, error) { return ofTour(r, rundoc.View{}, rundoc.Form{End: r.End}) }
+func Of(r *transcript.Run) (*Clip, error) {
+	return ofTour(r, rundoc.View{}, rundoc.ScriptOptions{End: r.End})
+}
 
 // Publish returns all that others may have of r. A built-in scenario has nothing to hide beyond its trim.
 func Publish(r *transcript.Run) *transcript.Run {
-	return r.Show(rundoc.View{Untrimmed: r.Script.BuiltIn}, rundoc.Form{End: r.End})
+	return r.Show(rundoc.View{Untrimmed: r.Script.BuiltIn}, rundoc.ScriptOptions{End: r.End})
 }
 
-func ofTour(r *transcript.Run, view rundoc.View, form rundoc.Form) (*Clip, error) {
+func ofTour(r *transcript.Run, view rundoc.View, form rundoc.ScriptOptions) (*Clip, error) {
 	if err := r.Doc.CheckTrim(); err != nil {
 		return nil, err
 	}
@@ -64,11 +66,11 @@ func (f *Format) ClipOf(r *transcript.Run, asReplay bool) (*Clip, error) {
 }
 
 // formOfReplay returns how a replay of r ends. It does not jump to where a recording was saved.
-func formOfReplay(r *transcript.Run) rundoc.Form {
+func formOfReplay(r *transcript.Run) rundoc.ScriptOptions {
 	if r.Script.Head.Lesson.ID == "" && r.Doc.IsRecording() {
-		return rundoc.Form{}
+		return rundoc.ScriptOptions{}
 	}
-	return rundoc.Form{End: r.End}
+	return rundoc.ScriptOptions{End: r.End}
 }
 
 // OfRange returns a range of r for the format. If the range lies on an earlier ending, a format that can list that gets a

@@ -92,7 +92,7 @@ func Link(r *transcript.Run, contents link.Contents) (fragment, omitted string, 
 
 // shorten returns the clip's script with its steps in their shortest form, and without some text. omits may be nil.
 func (c *Clip) shorten(omits func(script.Entry) bool) *script.Script {
-	return c.Run.Doc.Tour(rundoc.View{}).Script(rundoc.Form{End: c.Run.End, ShortSteps: true, Omits: omits})
+	return c.Run.Doc.Tour(rundoc.View{}).Script(rundoc.ScriptOptions{End: c.Run.End, ShortSteps: true, Omits: omits})
 }
 
 // encodeLink returns a link, and the part of the content that a recipient will not find in it.

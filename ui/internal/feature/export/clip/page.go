@@ -70,7 +70,7 @@ func (c *Clip) PreparePage(o PageOptions) (draw func() (*cardpage.Run, error), e
 		if moment == c.Stretch.First {
 			first = ev.Point.ID()
 		}
-		if isForLaterStep := moment == c.Stretch.Last && recfile.IsInput(*ev.Entry); !isForLaterStep || c.Run.Doc.Saved().Pending != nil {
+		if isForLaterStep := moment == c.Stretch.Last && recfile.IsInput(*ev.Entry); !isForLaterStep || c.Run.Doc.SavedPosition().Pending != nil {
 			excerpt.Entries = append(excerpt.Entries, *ev.Entry)
 		}
 	}

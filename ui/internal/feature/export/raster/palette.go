@@ -29,24 +29,24 @@ const Clear = 1
 // themePalette returns the background, the transparent colour, and then levels-1 shades of each
 // role's colour blended over the background. The shade and the levels of each role's tint follow.
 func themePalette(t *canvas.Theme) color.Palette {
-	background := t.Ground()
+	background := t.Background()
 	all := color.Palette{background, color.RGBA{}}
 	for _, role := range canvas.Roles() {
-		ink := t.Ink(role)
+		ink := t.Foreground(role)
 		for level := 1; level < levels; level++ {
 			all = append(all, blendColour(background, ink, level))
 		}
 	}
 
-	shade := t.Paper(canvas.Plain.Shade())
+	shade := t.StyleBackground(canvas.Plain.Shade())
 	if shade == background { // a picture has greys even if the theme's terminal has none
-		shade = blendColour(background, t.Ink(canvas.Plain), shadeLevel)
+		shade = blendColour(background, t.Foreground(canvas.Plain), shadeLevel)
 	}
 	all = append(all, shade)
 	for _, role := range canvas.Roles() {
 		tint := emphasis.Tint(role)
 		for level := range tintLevels {
-			all = append(all, blendColour(t.Paper(tint), t.Ink(tint), level*(levels-1)/(tintLevels-1)))
+			all = append(all, blendColour(t.StyleBackground(tint), t.Foreground(tint), level*(levels-1)/(tintLevels-1)))
 		}
 	}
 	return all

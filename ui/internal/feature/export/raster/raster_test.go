@@ -21,7 +21,7 @@ func drawPicture(t testing.TB, w, h, scale int, draw func(*canvas.Canvas)) (*ras
 		t.Fatal(err)
 	}
 	shot := &canvas.Shot{}
-	c.Shoot(shot)
+	c.Capture(shot)
 	p.Draw(shot)
 	return p, shot
 }
@@ -177,7 +177,7 @@ func TestIncrementalDrawMatchesFullDraw(t *testing.T) {
 func TestShadeOfAMonochromePictureDiffersFromItsGround(t *testing.T) {
 	c, shot := canvas.New(2, 1, canvas.Mono(), false), &canvas.Shot{}
 	c.Text(0, 0, " ", canvas.Plain.Shade())
-	c.Shoot(shot)
+	c.Capture(shot)
 	p, err := raster.New(2, 1, 1, canvas.Mono())
 	if err != nil {
 		t.Fatal(err)

@@ -37,7 +37,7 @@ func (e *ending) findCause(st recap.Statement) {
 			isSame := f.Is(first) && (first.Request == nil || (f.Request != nil && isSameRequest(f.Request, first.Request)))
 			return isSame && (first.Kind != recap.Failed || other.Explain(f) == e.summary.Explain(first))
 		}
-		return slices.ContainsFunc(other.Findings, isAlike) && (isHarm || recap.Beyond(st.Findings, other.Findings) == nil)
+		return slices.ContainsFunc(other.Findings, isAlike) && (isHarm || recap.SubtractFindings(st.Findings, other.Findings) == nil)
 	})
 
 	// A second fault may be needed for a failure only because it has shifted a request's timing, or its choice of a server.
@@ -85,7 +85,7 @@ func (e *ending) describeOtherChoice() string {
 		return ""
 	}
 
-	why := narrate.OnScreenIn(e.w, e.summary.Requests[i].Trace(e.end).Why)
+	why := narrate.WithDisplayNamesIn(e.w, e.summary.Requests[i].Trace(e.end).Why)
 	if strings.Contains(joinSentences(e.reasons...), why) {
 		why = ""
 	}

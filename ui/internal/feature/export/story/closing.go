@@ -91,13 +91,13 @@ const maxRepeatedNote = 140
 // Close returns the closing of a recording that ends at a session's cursor, with its other endings. It returns nil for any
 // other script, and if nothing has been decided or broken.
 func Close(session *session.Session) *Closing {
-	end := session.Time.Cursor()
+	end := session.Timeline.Cursor()
 	if !recfile.IsUsersRun(session.Script) {
 		return nil
 	}
 
 	note, isNarrated := findLastNote(session)
-	recording := session.Inputs.OpenRecording(session.Sim, session.Time)
+	recording := session.Inputs.OpenRecording(session.Sim, session.Timeline)
 	hasFaults := endsOnFaults(session, end, recording)
 	mayBeScripted := session.Script.Head.From != "" && (isNarrated || !end.Timing.Timed())
 	if !hasFaults && mayBeScripted && !slices.ContainsFunc(end.Line(), session.Inputs.InvolvesUser) { // it has its own conclusion
@@ -146,9 +146,9 @@ func describeExtent(picture *history.Picture, end *timeline.Point) string {
 	switch {
 	case picture != nil && picture.Chart().HasOtherKeys:
 		return "The picture is the history of the key " + narrate.Clean(picture.Chart().Key) +
-			" up to step " + narrate.Count(picture.At.Step) + "."
+			" up to step " + narrate.FormatCount(picture.At.Step) + "."
 	case picture != nil && picture.At != end:
-		return "The picture is the history up to step " + narrate.Count(picture.At.Step) + "."
+		return "The picture is the history up to step " + narrate.FormatCount(picture.At.Step) + "."
 	}
 	return ""
 }

@@ -20,7 +20,7 @@ func replayOf(t *testing.T, s *script.Script) *pace.Schedule {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return pace.NewSchedule(rundoc.Open(s, start).Tour(rundoc.Replay)).Introduced()
+	return pace.NewSchedule(rundoc.Open(s, start).Tour(rundoc.Replay)).WithIntroduction()
 }
 
 // animate returns the schedule of a script's GIF, and all the text of its closing.

@@ -27,7 +27,7 @@ func startCluster(t *testing.T, config string, seed uint64) *session.Session {
 func startClusterFor(t *testing.T, config string, seed uint64, warmUp time.Duration) *session.Session {
 	t.Helper()
 	name, settings, _ := strings.Cut(config, " ")
-	s, err := session.Play(name, settings, seed, presets.Protocols())
+	s, err := session.OpenFreePlay(name, settings, seed, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -39,7 +39,7 @@ func startClusterFor(t *testing.T, config string, seed uint64, warmUp time.Durat
 // recordingOf returns what a session has recorded.
 func recordingOf(t *testing.T, s *session.Session) *script.Script {
 	t.Helper()
-	recording, err := script.Parse("test", []byte(s.Journal.Whole()))
+	recording, err := script.Parse("test", []byte(s.Journal.CompleteText()))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -50,9 +50,9 @@ func recordingOf(t *testing.T, s *session.Session) *script.Script {
 // NEW the one at that line.
 func disturb(t *testing.T, s *session.Session, lines string) {
 	t.Helper()
-	old := string(recap.FindLeader(s.Time.Cursor().State()))
+	old := string(recap.FindLeader(s.Timeline.Cursor().State()))
 	for line := range strings.SplitSeq(lines, "; ") {
-		line = strings.NewReplacer("OLD", old, "NEW", string(recap.FindLeader(s.Time.Cursor().State()))).Replace(line)
+		line = strings.NewReplacer("OLD", old, "NEW", string(recap.FindLeader(s.Timeline.Cursor().State()))).Replace(line)
 		if d, err := time.ParseDuration(line); err == nil {
 			s.Elapse(d)
 		} else if line == "clients off" {
@@ -267,7 +267,7 @@ func TestLogWithoutAFinishedRequestCloses(t *testing.T) {
 func TestOracleRejectsWhatItCannotConfirm(t *testing.T) {
 	s := startCluster(t, "raft", 3)
 	disturb(t, s, "crash S2; 5s; crash OLD; 30s")
-	o := newOracle(s, conclude(s, 0, s.Time.Cursor(), nil))
+	o := newOracle(s, conclude(s, 0, s.Timeline.Cursor(), nil))
 	for _, sentence := range []string{
 		"The entry was written again.", "Without the crash, fig would have been chosen.", "✓ No request failed.",
 		"99 requests succeeded.", "S1 took over.", "The cluster is blocked.", "pear was committed, but is lost.", "c1's append(pear) failed.",
@@ -289,7 +289,7 @@ func TestOracleRejectsWhatItCannotConfirm(t *testing.T) {
 func TestClosingNamesNoLeaderThatTheControllerHasReplaced(t *testing.T) {
 	s := startCluster(t, "kafka", 3)
 	disturb(t, s, "partition OLD")
-	for s.Time.Cursor().State().Facts().Count("elected") == 0 {
+	for s.Timeline.Cursor().State().Facts().Count("elected") == 0 {
 		s.Forward()
 	}
 	expectText(t, closeAndCheck(t, s), "R2 reaches every replica", "R1 is")
@@ -338,7 +338,7 @@ func TestClosingAfterRandomFaultsIsTrue(t *testing.T) {
 				s := startClusterFor(t, config, seed, warmUp)
 				closing := ""
 				for range 5 {
-					s.Execute(randomFault(random, s.Time.Cursor().State())) // the protocol may refuse it
+					s.Execute(randomFault(random, s.Timeline.Cursor().State())) // the protocol may refuse it
 					s.Elapse(time.Duration(random.IntN(pause)) * time.Millisecond)
 					closing = closeAndCheck(t, s)
 					t.Log(closing)
@@ -400,7 +400,7 @@ func TestEveryProtocolCloses(t *testing.T) {
 		t.Run(p.Name, func(t *testing.T) {
 			t.Parallel()
 			s := startCluster(t, p.Name, 3)
-			nodes := s.Time.Cursor().State().System().Hosts()
+			nodes := s.Timeline.Cursor().State().System().Hosts()
 			disturb(t, s, "partition "+string(nodes[len(nodes)-1])+"; 10s")
 			_, c, err := Animate(replayOf(t, recordingOf(t, s)), true)
 			if err != nil || c == nil || c.Headline == "" {
@@ -467,13 +467,13 @@ func TestClosingTellsOfABlockageThatOnlyTheStatusHas(t *testing.T) {
 func TestClientWhoseUnlockGotNoAnswerIsNotMistaken(t *testing.T) {
 	s, random := startCluster(t, "etcd", 6), rand.New(rand.NewPCG(6, 7))
 	for range 2 {
-		s.Execute(randomFault(random, s.Time.Cursor().State()))
+		s.Execute(randomFault(random, s.Timeline.Cursor().State()))
 		s.Elapse(time.Duration(random.IntN(20_000)) * time.Millisecond)
 	}
-	for s.Time.Cursor().State().History().Pending("c2") != nil {
+	for s.Timeline.Cursor().State().History().Pending("c2") != nil {
 		s.Forward()
 	}
-	if holders := listHolders(s.Time.Cursor().State()); !slices.Contains(holders, "c2") {
+	if holders := listHolders(s.Timeline.Cursor().State()); !slices.Contains(holders, "c2") {
 		t.Fatalf("the holders are %v, want c2 among them", holders)
 	}
 	expectText(t, closeAndCheck(t, s), "got no result", "wrongly")

@@ -12,7 +12,7 @@ import (
 // replayStoreWithACrash returns a function that replays a store to its end. The store has run for some time without one
 // of its replicas, and no request has failed.
 func replayStoreWithACrash(t testing.TB, duration time.Duration) func() *session.Session {
-	s, err := session.Play("quorum", "", 9, presets.Protocols())
+	s, err := session.OpenFreePlay("quorum", "", 9, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}

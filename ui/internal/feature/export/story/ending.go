@@ -31,7 +31,7 @@ func (st *story) closeEndings() {
 	}
 	for _, v := range st.listEndings() {
 		st.session.Jump(v.point)
-		recording := st.session.Inputs.OpenRecording(st.session.Sim, st.session.Time)
+		recording := st.session.Inputs.OpenRecording(st.session.Sim, st.session.Timeline)
 		if endsOnFaults(st.session, v.point, recording) || !st.IsListed {
 			if st.lacksTiming { // a run without a fault would still have the timeouts and the losses that it has caused
 				recording = nil
@@ -48,10 +48,10 @@ func (st *story) closeEndings() {
 // compareWhatIf adds the comparison that page down shows a class after a what-if, if one has been played to its end at v. The
 // cursor must be there.
 func (st *story) compareWhatIf(v *visit) {
-	if _, goesOn := st.session.Inputs.Upcoming(v.point); goesOn || !st.tour.Doc.IsWhatIf(v.point) {
+	if _, goesOn := st.session.Inputs.PeekNextStep(v.point); goesOn || !st.tour.Doc.IsWhatIf(v.point) {
 		return
 	}
-	runs := st.session.Inputs.Compare(st.session.Sim, st.session.Time)
+	runs := st.session.Inputs.Compare(st.session.Sim, st.session.Timeline)
 	if runs == nil {
 		return
 	}

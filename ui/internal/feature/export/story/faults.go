@@ -36,7 +36,7 @@ func (e *ending) describeFaults() (forms []string) {
 		if more := len(others) - len(named); more == 0 {
 			forms = append(forms, joinSentences(start, label+e.joinFaults(named)+"."))
 		} else if len(named) <= maxNamed {
-			forms = append(forms, joinSentences(start, label+e.joinFaults(named)+"; "+narrate.Count(more)+" more."))
+			forms = append(forms, joinSentences(start, label+e.joinFaults(named)+"; "+narrate.FormatCount(more)+" more."))
 		}
 
 		last := len(named) - 1
@@ -59,7 +59,7 @@ func (e *ending) dateIfAlike(faults, others []whatif.Fault) string {
 	if !slices.ContainsFunc(faults, func(f whatif.Fault) bool { return slices.Contains(taken, word(f)) }) {
 		return ""
 	}
-	steps := prose.FormatEach(faults, func(f whatif.Fault) string { return narrate.Count(f.Before.Step + 1) })
+	steps := prose.FormatEach(faults, func(f whatif.Fault) string { return narrate.FormatCount(f.Before.Step + 1) })
 	return prose.Plural(len(steps), " (step ", " (steps ") + prose.List(steps) + ")"
 }
 
@@ -69,7 +69,7 @@ func (e *ending) joinFaults(faults []whatif.Fault) string {
 	rest := slices.DeleteFunc(slices.Clone(faults), func(f whatif.Fault) bool { return f.Choice.Verb == engine.DropMsg })
 	var dropped []string
 	if drops := len(faults) - len(rest); drops > maxNamedDrops {
-		faults, dropped = rest, []string{narrate.Count(drops) + " messages were dropped"}
+		faults, dropped = rest, []string{narrate.FormatCount(drops) + " messages were dropped"}
 	}
 
 	var clauses, subjects []string

@@ -98,7 +98,7 @@ func (st *story) markStops(schedule *pace.Schedule) {
 // steps before it. A note gets a headline only after a request or a fault: the effect of a delivery is among its outcomes.
 func (st *story) addHeadline(v *visit) {
 	at := slices.IndexFunc(v.cards, func(c cards.Card) bool { return !c.Routine })
-	m := st.session.Moments.AtRest(v.point)
+	m := st.session.Moments.AtPause(v.point)
 	isAsking := slices.ContainsFunc(v.cards, func(c cards.Card) bool { return c.Kind == cards.Ask })
 	if at < 0 || m == nil || m.Step != v.point.Step || m.Kind == explain.Violation || isAsking || st.IsCompared {
 		return
@@ -150,7 +150,7 @@ func (st *story) explainPrediction() {
 
 	at := st.visits[deciding].point
 	reason := narrate.Clean(narrate.Tell(at).Why)
-	if m := st.session.Moments.AtRest(at); m != nil && m.Step == at.Step {
+	if m := st.session.Moments.AtPause(at); m != nil && m.Step == at.Step {
 		reason = pace.CaptionText(m)
 	}
 	for _, c := range st.visits[asking].cards {
@@ -206,8 +206,8 @@ func (st *story) closeDemonstration() {
 
 	// Each run has a card of its own, because two histories are too small to read on a phone.
 	if other := st.playContrast(v.point); other != nil {
-		contrast := st.newClosingCard(v, "contrast", historyOf(history.View{At: other, Beside: v.point}))
-		contrast.Title, contrast.Text = narrate.Capital(demo.Contrast.After), named(demo.Contrast.Recap)
+		contrast := st.newClosingCard(v, "contrast", historyOf(history.View{At: other, Compared: v.point}))
+		contrast.Title, contrast.Text = narrate.Capitalize(demo.Contrast.After), named(demo.Contrast.Recap)
 		contrast.Status = []cards.Remark{{Text: demo.Contrast.After, Tone: toneWarning}}
 		v.closing = append(v.closing, contrast)
 	}
@@ -243,9 +243,9 @@ func (st *story) compareEndings(both [2]pace.Ending) {
 		}
 
 		v := st.visits[at]
-		other := st.session.Time.Find(both[1-i].Last.ID())
-		c := st.newClosingCard(v, "contrast", historyOf(history.View{At: v.point, Beside: other, Independent: true}))
-		c.Title = narrate.Capital(ending.Title)
+		other := st.session.Timeline.Find(both[1-i].Last.ID())
+		c := st.newClosingCard(v, "contrast", historyOf(history.View{At: v.point, Compared: other, Independent: true}))
+		c.Title = narrate.Capitalize(ending.Title)
 		c.Text = cmp.Or(narrate.Clean(strings.ReplaceAll(ending.Note, "\n", " ")), conclude(st.session, st.findBegin(), v.point, nil).Headline)
 		closing = append(closing, c)
 	}

@@ -148,7 +148,7 @@ func (o *oracle) checkFaults() (problems []string) {
 			problems = append(problems, fmt.Sprintf("%q differs from the faults %q", line, prose.FormatEach(o.faults, o.tellFault)))
 		}
 		dated := slices.DeleteFunc(slices.Clone(o.faults), func(p *timeline.Point) bool {
-			return !slices.Contains(splitList(m[3]), narrate.Count(p.Step))
+			return !slices.Contains(splitList(m[3]), narrate.FormatCount(p.Step))
 		})
 		if m[3] != "" && !o.areClausesOf(named, dated) {
 			problems = append(problems, fmt.Sprintf("%q has the steps of other faults", line))

@@ -39,7 +39,7 @@ type oracle struct {
 }
 
 func newOracle(s *session.Session, closing *Closing) *oracle {
-	end := s.Time.Cursor()
+	end := s.Timeline.Cursor()
 	o := &oracle{session: s, end: end, w: end.State(), closing: closing, everLogged: map[string]bool{}}
 	for _, p := range end.Line() {
 		if p.Parent != nil && o.isFault(p) {
@@ -55,7 +55,9 @@ func newOracle(s *session.Session, closing *Closing) *oracle {
 }
 
 // name returns the display name of a node or a host.
-func (o *oracle) name(id engine.NodeID) string { return narrate.OnScreen(o.w.System(), string(id)) }
+func (o *oracle) name(id engine.NodeID) string {
+	return narrate.WithDisplayNames(o.w.System(), string(id))
+}
 
 // splitList returns the items of "a, b and c".
 func splitList(list string) []string {
@@ -528,13 +530,13 @@ func (o *oracle) listExempt() (texts []string) {
 		detail, _ := prose.CutSentence(explain.SimplifyViolation(tally, o.w) + ".")
 		detail = strings.TrimSuffix(detail, ".")
 		if property.OnWorld != nil && property.OnWorld(o.w).State != engine.Broken { // it is over
-			detail += " (as of step " + narrate.Count(tally.At) + ")"
+			detail += " (as of step " + narrate.FormatCount(tally.At) + ")"
 		}
 		texts = append(texts, detail+".", detail+": "+property.Broke()+".",
-			outlook.ExplainAt(o.end.Up(o.end.Step-tally.At), property.ID).String(), narrate.Capital(outlook.FindRecovery(o.end, i).Text)+".")
+			outlook.ExplainAt(o.end.Up(o.end.Step-tally.At), property.ID).String(), narrate.Capitalize(outlook.FindRecovery(o.end, i).Text)+".")
 	}
 	for _, departure := range network.Departures(o.w.System()) {
-		texts = append(texts, "("+narrate.Capital(departure.Long.String())+".)")
+		texts = append(texts, "("+narrate.Capitalize(departure.Long.String())+".)")
 	}
 	report := outlook.Of(o.w)
 	for _, wait := range report.Waits {

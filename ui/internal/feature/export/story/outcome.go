@@ -59,7 +59,7 @@ func conclude(session *session.Session, begin int, end *timeline.Point, recordin
 
 	// How long a request has taken means something only beside another run.
 	isDuration := func(f recap.Finding) bool { return f.Kind == recap.Duration }
-	statements := e.summary.Word(slices.DeleteFunc(slices.Clone(e.summary.Findings), isDuration))
+	statements := e.summary.DescribeFindings(slices.DeleteFunc(slices.Clone(e.summary.Findings), isDuration))
 	e.Statements = statements[:min(len(statements), maxStatements)]
 	if e.Statements == nil {
 		e.closeOnResult()
@@ -67,7 +67,7 @@ func conclude(session *session.Session, begin int, end *timeline.Point, recordin
 		e.closeOnFindings()
 	}
 
-	departures := prose.FormatEach(network.Departures(e.w.System()), func(d network.StatusItem) string { return "(" + narrate.Capital(d.Long.String()) + ".)" })
+	departures := prose.FormatEach(network.Departures(e.w.System()), func(d network.StatusItem) string { return "(" + narrate.Capitalize(d.Long.String()) + ".)" })
 	if e.Ink == canvas.Danger || e.summary.Has(recap.LesserViolation) { // or the faults would seem to break the protocol itself
 		e.reasons = append(departures, e.reasons...)
 	} else if e.cause == nil && e.Ink != canvas.Good { // beside a proven cause, a setting would pass for another
@@ -114,7 +114,7 @@ func (e *ending) closeOnResult() {
 	}
 
 	if e.Ink == canvas.Good && e.recording.ChangesNoAnswer() {
-		e.addReasons("The " + prose.Plural(len(e.faults), e.nameFirstFault(), "faults") + recap.WordNoChange(e.summary.Chosen) + ".")
+		e.addReasons("The " + prose.Plural(len(e.faults), e.nameFirstFault(), "faults") + recap.DescribeNoChange(e.summary.Chosen) + ".")
 	}
 	e.addReasons(e.describeOtherChoice(), e.describeCapacity())
 }
@@ -131,11 +131,11 @@ func (e *ending) closeOnFindings() {
 		e.Ink, e.Headline = canvas.Danger, "✗ "+e.Headline
 	case isConsensus && e.summary.Chosen == nil:
 		e.Headline = "Nothing is chosen, and " + worst.Clause + "."
-	case isConsensus && strings.HasSuffix(worst.Clause, recap.WordChoice(e.summary.Chosen)): // it names the choice itself
+	case isConsensus && strings.HasSuffix(worst.Clause, recap.DescribeChosen(e.summary.Chosen)): // it names the choice itself
 	case isConsensus && (first.Kind == recap.Failed || first.Kind == recap.Retried): // its clause may have a "but"
-		e.Headline = recap.WordChoice(e.summary.Chosen) + "; " + worst.Clause + "."
+		e.Headline = recap.DescribeChosen(e.summary.Chosen) + "; " + worst.Clause + "."
 	case isConsensus:
-		e.Headline = recap.WordChoice(e.summary.Chosen) + ", but " + worst.Clause + "."
+		e.Headline = recap.DescribeChosen(e.summary.Chosen) + ", but " + worst.Clause + "."
 	}
 
 	e.findCause(worst)
@@ -158,7 +158,7 @@ func (e *ending) closeOnFindings() {
 func (e *ending) describeResult() string {
 	switch history := e.w.History(); {
 	case e.summary.Chosen != nil:
-		return recap.WordChoice(e.summary.Chosen) + "."
+		return recap.DescribeChosen(e.summary.Chosen) + "."
 	case recap.IsSingleValueConsensus(e.w.System()):
 		return "Nothing is chosen yet."
 	case history.Last() == nil && !hasClients(e.w.System()):
@@ -166,11 +166,11 @@ func (e *ending) describeResult() string {
 	case history.Len() == 0:
 		return "No request has been made."
 	case e.summary.Succeeded == 0 && e.begin > 0:
-		return "No request has ended since step " + narrate.Count(e.begin) + "."
+		return "No request has ended since step " + narrate.FormatCount(e.begin) + "."
 	case e.summary.Succeeded == 0:
 		return "No request has ended yet."
 	case e.failed == nil && e.begin > 0:
-		return "No request has failed since step " + narrate.Count(e.begin) + "."
+		return "No request has failed since step " + narrate.FormatCount(e.begin) + "."
 	case e.failed == nil:
 		return "No request failed."
 	}

@@ -201,7 +201,7 @@ func (st *story) linesAt(v *visit, isCited bool) (lines []*line) {
 	case v.isJump:
 	case p.Parent == nil:
 		if altered := network.DescribeDepartures(p.State().System()); altered != "" {
-			add(rankEssential, narrate.Clean(narrate.Capital(altered)), toneAction, v.first)
+			add(rankEssential, narrate.Clean(narrate.Capitalize(altered)), toneAction, v.first)
 		}
 	default:
 		events := st.listEvents(p)
@@ -229,7 +229,7 @@ func (st *story) linesAt(v *visit, isCited bool) (lines []*line) {
 	}
 
 	for _, delivery := range st.listDelaysAfter(v) {
-		add(rankEssential, narrate.Capital(fault.Delay.Verb)+" "+narrate.Clean(explain.NameMessage(v.point.State(), delivery)), toneAction, v.first)
+		add(rankEssential, narrate.Capitalize(fault.Delay.Verb)+" "+narrate.Clean(explain.NameMessage(v.point.State(), delivery)), toneAction, v.first)
 	}
 	return lines
 }

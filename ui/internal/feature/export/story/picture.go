@@ -98,7 +98,7 @@ func (e *ending) findHistoryEnd(op *engine.Op) *timeline.Point {
 		if !isCall(p) || e.session.Inputs.StatedAuthor(p) != script.You {
 			continue
 		}
-		if request := e.summary.Requests.Find(recap.NewOpID(p.State(), p.Choice.From)); request != nil && keyOf(request[0]) == keyOf(op) {
+		if request := e.summary.Requests.Find(recap.CalledOpID(p.State(), p.Choice.From)); request != nil && keyOf(request[0]) == keyOf(op) {
 			own := request.Last()
 			stop, awaited = e.line[max(stop.Step, e.findResponse(own).Step)], append(awaited, own)
 		}

@@ -29,7 +29,7 @@ func TestLogClosesOnTheFirstDecisionOfItsLastLeader(t *testing.T) {
 			}
 
 			then := c.Earlier.State()
-			if got, want := recap.FindLeader(then), recap.FindLeader(s.Time.Cursor().State()); got != want {
+			if got, want := recap.FindLeader(then), recap.FindLeader(s.Timeline.Cursor().State()); got != want {
 				t.Errorf("the picture has the leader %s, want %s", got, want)
 			}
 			if recap.CountDecided(then) == recap.CountDecided(c.Earlier.Parent.State()) || (then.Up("S1") && len(then.Cuts()) == 0) {

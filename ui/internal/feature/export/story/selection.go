@@ -85,7 +85,7 @@ func listOmitted(all []*line, kept map[*line]bool) (omitted []*line) {
 // beside a line of its tone, so its text has the step.
 func summarizeOmitted(omitted []*line) *line {
 	summary := cardpage.Line{Step: omitted[0].Step, Card: omitted[0].Card, IsBefore: omitted[0].IsBefore}
-	text := narrate.Count(len(omitted)) + " more events, from step " + narrate.Count(summary.Step) + " on, are not listed."
+	text := narrate.FormatCount(len(omitted)) + " more events, from step " + narrate.FormatCount(summary.Step) + " on, are not listed."
 	summary.Remark = cards.Remark{Text: text, Tone: toneAside}
 	return &line{Line: summary}
 }

@@ -47,12 +47,12 @@ func TestListOfRandomFaultsHasTheEvidenceAndStaysShort(t *testing.T) {
 			s, random := startCluster(t, config, seed), rand.New(rand.NewPCG(seed, 1))
 			var steps []int
 			for range 3 {
-				if _, problem := s.Execute(randomFault(random, s.Time.Cursor().State())); problem == "" {
-					steps = append(steps, s.Time.Cursor().Step)
+				if _, problem := s.Execute(randomFault(random, s.Timeline.Cursor().State())); problem == "" {
+					steps = append(steps, s.Timeline.Cursor().Step)
 				}
 				s.Elapse(15 * time.Second)
 			}
-			for _, st := range conclude(s, 0, s.Time.Cursor(), nil).Statements {
+			for _, st := range conclude(s, 0, s.Timeline.Cursor(), nil).Statements {
 				steps = append(steps, st.Findings[0].At.Step)
 			}
 

@@ -29,7 +29,7 @@ func closeOnBoth(session *session.Session, begin int, both [2]pace.Ending) *Clos
 		note := quoteNote(narrate.Clean(strings.ReplaceAll(ending.Note, "\n", " ")))
 		paragraphs := removeEmpty([]string{own.Headline, note, cmp.Or(own.faultLines...)})
 		c.Both = append(c.Both, Side{Last: ending.Last.ID(), Title: ending.Title, Text: strings.Join(paragraphs, "\n")})
-		c.others = append(c.others, narrate.Capital(ending.Title)+": "+joinSentences(paragraphs...))
+		c.others = append(c.others, narrate.Capitalize(ending.Title)+": "+joinSentences(paragraphs...))
 	}
 
 	c.Headline, c.others = c.others[0], c.others[1:]
@@ -38,7 +38,7 @@ func closeOnBoth(session *session.Session, begin int, both [2]pace.Ending) *Clos
 
 // addOtherEndings names the ending at a session's cursor, which c is about, and adds the headlines of the tour's others.
 func (c *Closing) addOtherEndings(session *session.Session, begin int, tour *rundoc.Tour) {
-	own := session.Time.Cursor()
+	own := session.Timeline.Cursor()
 	c.Headline = labelEnding(tour, own, c.Headline)
 	for _, end := range tour.Endings[max(0, len(tour.Endings)-maxClosedEndings):] {
 		if end != own {
@@ -52,7 +52,7 @@ func nameEnding(tour *rundoc.Tour, p *timeline.Point) string {
 	if len(tour.Endings) < 2 || !slices.Contains(tour.Endings, p) {
 		return ""
 	}
-	return narrate.Capital(tour.NameEnding(p))
+	return narrate.Capitalize(tour.NameEnding(p))
 }
 
 // labelEnding puts the name of the ending at p, if it has one, before its headline.

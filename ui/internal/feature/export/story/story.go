@@ -131,11 +131,11 @@ func open(s *script.Script, page *cardpage.Run, o Options) (*story, error) {
 	st := &story{Options: o, session: session, page: page}
 	session.Begin()
 	isOwn := map[*timeline.Point]bool{}
-	st.visits = []*visit{{point: session.Time.Cursor()}}
+	st.visits = []*visit{{point: session.Timeline.Cursor()}}
 	for e := session.NextUnrevealedMove(); e != nil; e = session.NextUnrevealedMove() {
-		before := session.Time.Cursor()
+		before := session.Timeline.Cursor()
 		session.FollowScript()
-		if at := session.Time.Cursor(); at != before {
+		if at := session.Timeline.Cursor(); at != before {
 			isOwn[at] = isOwn[at.Parent] || session.Inputs.InvolvesUser(at)
 			v := &visit{point: at, isJump: e.Kind == script.Back, isOwn: isOwn[at]}
 			st.visits[len(st.visits)-1].next = v
@@ -212,14 +212,14 @@ func (st *story) drawHistory(c *cards.Card, picture *history.Picture, end *timel
 		c.Status = removeNodeLists(c.Status, end.State()) // they are about the latest key
 		c.Status = slices.Insert(c.Status, 0, cards.Remark{Text: "key: " + narrate.Clean(picture.Chart().Key)})
 	}
-	if picture.Beside == nil && picture.At.Step < end.Step {
-		c.Status = slices.Insert(c.Status, 0, cards.Remark{Text: "looking back at step " + narrate.Count(picture.At.Step)})
+	if picture.Compared == nil && picture.At.Step < end.Step {
+		c.Status = slices.Insert(c.Status, 0, cards.Remark{Text: "looking back at step " + narrate.FormatCount(picture.At.Step)})
 	}
 }
 
 // listStatusItems returns the items with which the status of a card of w ends.
 func listStatusItems(w *engine.World) []network.StatusItem {
-	return network.New(w).Summary(&network.View{View: diagram.View{World: w}})
+	return network.New(w).StatusForExport(&network.View{View: diagram.View{World: w}})
 }
 
 // removeNodeLists returns the status line of w without the items that list nodes, such as the replicas of a key.

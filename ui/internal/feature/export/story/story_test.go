@@ -19,7 +19,7 @@ import (
 // record returns the recording of a cluster in which the user types some lines. A line such as "+5s" lets time pass.
 func record(t *testing.T, protocol, settings string, lines ...string) *script.Script {
 	t.Helper()
-	s, err := session.Play(protocol, settings, 3, presets.Protocols())
+	s, err := session.OpenFreePlay(protocol, settings, 3, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -33,7 +33,7 @@ func record(t *testing.T, protocol, settings string, lines ...string) *script.Sc
 		}
 	}
 
-	recording, err := script.Parse("test", []byte(s.Journal.Whole()))
+	recording, err := script.Parse("test", []byte(s.Journal.CompleteText()))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -23,7 +23,7 @@ func (st *story) layOutTimelines() (portrait, landscape cardpage.Timeline) {
 
 // outlineVisits returns an outline whose steps are indexes into visits.
 func (st *story) outlineVisits(visits []*visit) *moments.Outline {
-	outline := &moments.Outline{End: len(visits) - 1, IsEven: true, FaultsFirst: true, Leaving: map[int]string{}}
+	outline := &moments.Outline{End: len(visits) - 1, IsEven: true, FaultsFirst: true, ForkLabels: map[int]string{}}
 	var byStop map[int][]moments.Moment // on the way to the end of the visit's branch
 	var drops []int
 	for i, v := range visits {
@@ -35,7 +35,7 @@ func (st *story) outlineVisits(visits []*visit) *moments.Outline {
 			}
 		}
 		if v.isJump {
-			outline.Forks, outline.Leaving[i] = append(outline.Forks, i), " back"
+			outline.Forks, outline.ForkLabels[i] = append(outline.Forks, i), " back"
 			continue
 		}
 

@@ -374,7 +374,7 @@ func (info *EventInfo) fillStep(ev *script.Event) {
 		info.Facts = append(info.Facts, FactInfo{f.Kind, string(f.Node), f.Key, f.Value, narrate.Fact(p, f)})
 	}
 	for _, e := range account.Events {
-		if e.Kind != narrate.Concluded {
+		if e.Kind != narrate.MilestoneReached {
 			info.Came = append(info.Came, CameInfo{e.Kind.String(), string(e.Node), e.Name, e.Text})
 		}
 	}

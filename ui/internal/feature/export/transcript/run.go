@@ -36,7 +36,7 @@ func Play(s *script.Script, protocols script.Registry) (*Run, error) {
 }
 
 // Show returns one of r's tours as a run of its own, which has nothing else.
-func (r *Run) Show(view rundoc.View, form rundoc.Form) *Run {
+func (r *Run) Show(view rundoc.View, form rundoc.ScriptOptions) *Run {
 	return playFrom(r.Doc.Tour(view).Script(form), r.Start)
 }
 

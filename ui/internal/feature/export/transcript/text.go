@@ -106,9 +106,9 @@ func (t *textPrinter) printHeader() {
 	if s.Head.Title != "" {
 		t.printLine("%s", s.Head.Title)
 	}
-	t.printLine("%s · %s · %s · %s", sys.Protocol().Name, narrate.Cast(sys), sys.Config().Network, narrate.RulesInForce(sys))
+	t.printLine("%s · %s · %s · %s", sys.Protocol().Name, narrate.DescribeRoles(sys), sys.Config().Network, narrate.RulesInForce(sys))
 	if set := sys.Protocol().LabelSet(sys.Labels()); len(set.Differs) > 0 {
-		t.printWrapped("", narrate.Say("names-of", set.Title, sys.Protocol().Name, set.Name))
+		t.printWrapped("", narrate.Phrase("names-of", set.Title, sys.Protocol().Name, set.Name))
 	}
 	for _, note := range sys.Notes() {
 		t.printLine("%s", note)
@@ -143,7 +143,7 @@ func (t *textPrinter) printEvent(ev *script.Event) {
 	case script.Expect:
 		t.printExpectation(ev)
 	case script.Back:
-		t.printLine("  <-  %s", narrate.Say(jumpPhrases[e.Hides], labelWithMark(ev.Point)))
+		t.printLine("  <-  %s", narrate.Phrase(jumpPhrases[e.Hides], labelWithMark(ev.Point)))
 	case script.Mark:
 		t.printLine("      mark %s", e.Text)
 	case script.Unlock:
@@ -237,7 +237,7 @@ func (t *textPrinter) printQuestion(e *script.Entry) {
 	for i, a := range e.Answers {
 		right := ""
 		if a.Right {
-			right = "  ✓ " + narrate.Say("right")
+			right = "  ✓ " + narrate.Phrase("right")
 		}
 		t.printLine("  %d. %s%s", i+1, a.Text, right)
 		if a.Because != "" {
@@ -252,26 +252,26 @@ func (t *textPrinter) printQuestion(e *script.Entry) {
 
 func (t *textPrinter) printUnlock(e *script.Entry) {
 	if e.N == engine.Any {
-		t.printLine("      %s", narrate.Say("unlock", e.Text))
+		t.printLine("      %s", narrate.Phrase("unlock", e.Text))
 		return
 	}
-	t.printLine("      %s", narrate.Say("unlock-n", e.Text, narrate.Times(e.N)))
+	t.printLine("      %s", narrate.Phrase("unlock-n", e.Text, narrate.FormatTimes(e.N)))
 }
 
 func (t *textPrinter) printSummary() {
 	r := t.run
 	t.printGap()
 	if props := r.Start.System().Properties(); len(props) > 0 {
-		t.printLine("%s", narrate.Say("properties"))
+		t.printLine("%s", narrate.Phrase("properties"))
 		judged := r.judgedPoint()
 		for i, p := range props {
 			status := narrate.Property(p, judged.Score[i])
 			if at := r.firstViolation(i); at != nil && judged.Score[i].Broken == "" {
-				status = narrate.Say("broke-elsewhere", status, pointLabel(at))
+				status = narrate.Phrase("broke-elsewhere", status, pointLabel(at))
 			}
 			t.printLine("  %s", status)
 		}
-		if on := narrate.Resting(judged.World); on != "" {
+		if on := narrate.DescribeAssumptions(judged.World); on != "" {
 			t.printLine("  %s", on)
 		}
 		t.printGap()
@@ -292,18 +292,18 @@ func (r *Run) firstViolation(i int) *timeline.Point {
 // summaryParts returns the number of steps, the result of the expectations, and the final
 // fingerprint.
 func (r *Run) summaryParts() []string {
-	steps := narrate.Say("steps", strconv.Itoa(r.Steps))
+	steps := narrate.Phrase("steps", strconv.Itoa(r.Steps))
 	if r.Steps == 1 {
-		steps = narrate.Say("step")
+		steps = narrate.Phrase("step")
 	}
 	out := []string{steps}
 	switch all := r.Held + r.Failed; {
 	case all == 1 && r.Failed == 0:
-		out = append(out, narrate.Say("expectation"))
+		out = append(out, narrate.Phrase("expectation"))
 	case all == 1:
-		out = append(out, narrate.Say("expectation-failed"))
+		out = append(out, narrate.Phrase("expectation-failed"))
 	case all > 1:
-		out = append(out, narrate.Say("expectations", strconv.Itoa(r.Held), strconv.Itoa(all)))
+		out = append(out, narrate.Phrase("expectations", strconv.Itoa(r.Held), strconv.Itoa(all)))
 	}
 	return append(out, fmt.Sprintf("#%016x", r.End.World.Fingerprint()))
 }

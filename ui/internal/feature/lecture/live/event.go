@@ -11,20 +11,20 @@ import (
 
 // Event is one line of a feed: an addition to the recording and the presenter's position after it.
 type Event struct {
-	Run    string  `json:"run,omitempty"`    // starts the run with this name afresh; empty continues the current one
-	Text   string  `json:"text,omitempty"`   // the text appended to the recording
-	At     string  `json:"at,omitempty"`     // the point being shown, as the recording names it
-	End    string  `json:"end,omitempty"`    // the end of the current branch
-	Visit  int     `json:"visit,omitempty"`  // the number of moves up to the presenter's visit to At
-	Labels string  `json:"labels,omitempty"` // the label set in use
-	Told   []Told  `json:"told,omitempty"`   // the results of the questions asked so far, in order
-	Ask    int     `json:"ask,omitempty"`    // the ID of the question open for voting, or 0
-	Asked  bool    `json:"asked,omitempty"`  // the audience sees an open question at this point
-	Seen   bool    `json:"seen,omitempty"`   // the audience sees the step's outcome
-	Over   bool    `json:"over,omitempty"`   // the feed has ended
-	Beside *Beside `json:"beside,omitempty"` // the second run of a comparison; part of the position
+	Run     string           `json:"run,omitempty"`    // starts the run with this name afresh; empty continues the current one
+	Text    string           `json:"text,omitempty"`   // the text appended to the recording
+	At      string           `json:"at,omitempty"`     // the point being shown, as the recording names it
+	End     string           `json:"end,omitempty"`    // the end of the current branch
+	Visit   int              `json:"visit,omitempty"`  // the number of moves up to the presenter's visit to At
+	Labels  string           `json:"labels,omitempty"` // the label set in use
+	Results []QuestionResult `json:"told,omitempty"`   // the results of the questions asked so far, in order
+	Ask     int              `json:"ask,omitempty"`    // the ID of the question open for voting, or 0
+	Asked   bool             `json:"asked,omitempty"`  // the audience sees an open question at this point
+	Seen    bool             `json:"seen,omitempty"`   // the audience sees the step's outcome
+	Over    bool             `json:"over,omitempty"`   // the feed has ended
+	Beside  *Beside          `json:"beside,omitempty"` // the second run of a comparison; part of the position
 
-	// Right reveals the correct answers of questions, by index in Told and in script syntax. Until
+	// Right reveals the correct answers of questions, by index in Results and in script syntax. Until
 	// then, the recording marks every answer as correct.
 	Right map[int]string `json:"right,omitempty"`
 	// Card is the same state rendered for pages that do not run the program. It is sent in a
@@ -43,13 +43,13 @@ type Beside struct {
 	Words    [2]string `json:"words,omitzero"`
 	Reasons  [2]string `json:"reasons,omitzero"`
 
-	Asks     bool   `json:"asks,omitempty"`     // a question of either script is shown instead
-	Question string `json:"question,omitempty"` // that of the second script, masked until it is answered
-	Told     Told   `json:"told,omitzero"`
+	Asks     bool           `json:"asks,omitempty"`     // a question of either script is shown instead
+	Question string         `json:"question,omitempty"` // that of the second script, masked until it is answered
+	Result   QuestionResult `json:"told,omitzero"`
 }
 
-// Told is the displayed result of a question.
-type Told struct {
+// QuestionResult is the displayed result of a question.
+type QuestionResult struct {
 	Answer int   `json:"answer,omitempty"` // the one-based answer that was given; 0 while the question is open
 	Counts []int `json:"counts,omitempty"` // the votes per answer; nil if they are hidden
 	Poll   int   `json:"poll,omitempty"`   // the ID of its latest poll, by which a page remembers its vote
@@ -90,7 +90,7 @@ func (e *Event) Add(next Event) {
 		}
 	}
 	if next.At == "" { // the event carries no position
-		next.At, next.End, next.Labels, next.Told, next.Ask, next.Asked, next.Seen = e.At, e.End, e.Labels, e.Told, e.Ask, e.Asked, e.Seen
+		next.At, next.End, next.Labels, next.Results, next.Ask, next.Asked, next.Seen = e.At, e.End, e.Labels, e.Results, e.Ask, e.Asked, e.Seen
 		next.Visit, next.Beside = e.Visit, e.Beside
 	}
 	*e = next

@@ -222,7 +222,7 @@ func questionRemarks(e *script.Entry) []remark {
 	for i, a := range quiz.Options(e) {
 		r := remark{mark: strconv.Itoa(i+1) + ")", text: narrate.Clean(a.Text), indent: 2}
 		if a.Right {
-			r.text, r.ink = r.text+"  ✓ "+narrate.Say("right"), canvas.Good.Bold()
+			r.text, r.ink = r.text+"  ✓ "+narrate.Phrase("right"), canvas.Good.Bold()
 		}
 		out = append(out, r)
 		out = append(out, splitRemarks("", a.Because, 5, canvas.Plain)...)

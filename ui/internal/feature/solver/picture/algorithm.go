@@ -10,7 +10,7 @@ import (
 
 // AlgorithmOf returns the page of the algorithm that a card shows, or nil. A question's page has no marks.
 func AlgorithmOf(c session.Card) *algorithm.Page {
-	return algorithm.Scripted(c.Diagram, c.Point, c.Kind == session.Asking)
+	return algorithm.RequestedPage(c.Diagram, c.Point, c.Kind == session.QuestionCard)
 }
 
 // drawAlgorithm draws a page for a phone: the gutter, and the code or a value after its indentation.

@@ -22,7 +22,7 @@ func TestRightAnswersOnPairsOfVectorsAgreeWithSolver(t *testing.T) {
 	}
 	var orders []vectors.Order
 	for _, c := range story.Cards {
-		if !strings.HasPrefix(c.Diagram, "compare ") || c.Kind != session.Asking || !strings.Contains(c.Entry.Text, "Which one is newer?") {
+		if !strings.HasPrefix(c.Diagram, "compare ") || c.Kind != session.QuestionCard || !strings.Contains(c.Entry.Text, "Which one is newer?") {
 			continue
 		}
 		lines := picture.OfCard(c.Card).Text()

@@ -52,7 +52,7 @@ func (p *Picture) addDiagram(d *clocks.Stamped, stamps stampLevel, atFault []int
 			labels[i] += " " + faultMark
 		}
 	}
-	left, spacing := margin+widest(vector.Plain, d.Nodes)+10, widest(vector.Plain, labels)+8
+	left, spacing := margin+widest(vector.PlainWidth, d.Nodes)+10, widest(vector.PlainWidth, labels)+8
 	y := func(node int) int { return margin + 24 + node*64 }
 	xs, right := make([]int, len(d.Events)), left+spacing/2-16
 	for _, i := range d.Order {
@@ -87,7 +87,7 @@ func (p *Picture) addDiagram(d *clocks.Stamped, stamps stampLevel, atFault []int
 func (p *Picture) addLabel(x, y int, text string, hue network.Style) {
 	for _, dx := range []int{0, -8, 8, -14, 14} {
 		for _, dy := range []int{-15, 15} {
-			if !p.hasArrowThrough(x+dx, y+dy, vector.Plain(text)/2+2) {
+			if !p.hasArrowThrough(x+dx, y+dy, vector.PlainWidth(text)/2+2) {
 				p.addText(textSmall, x+dx, y+dy, text, hue)
 				return
 			}

@@ -122,7 +122,7 @@ func (g grid) draw() *Picture {
 		texts = append(texts, cell.Text)
 	}
 	left, step := widest(textwidth.Cells, labels)+2, widest(textwidth.Cells, texts)+2
-	x0, dx := margin+widest(vector.Plain, labels)+10, max(26, widest(vector.Plain, texts)+8+g.padding)
+	x0, dx := margin+widest(vector.PlainWidth, labels)+10, max(26, widest(vector.PlainWidth, texts)+8+g.padding)
 	for row, label := range labels {
 		y := margin + 10 + row*rowHeight - min(row, 1)*8
 		p.put(row, 0, label, 0)

@@ -25,7 +25,7 @@ func hueUnlessAtFault(hue network.Style, index int, atFault []int) network.Style
 func drawHistory(h consistency.History, atFault culprits) *Picture {
 	p := &Picture{}
 	columns := placeOps(h, widest(textwidth.Cells, h.Clients)+2, 2, func(label string) int { return textwidth.Cells(label) + 3 })
-	xs := placeOps(h, margin+widest(vector.Plain, h.Clients)+12, 10, func(label string) int { return vector.Plain(label) + 4 })
+	xs := placeOps(h, margin+widest(vector.PlainWidth, h.Clients)+12, 10, func(label string) int { return vector.PlainWidth(label) + 4 })
 	var values []string
 	for client, name := range h.Clients {
 		y := margin + 24 + client*(rowHeight+8)

@@ -131,9 +131,9 @@ func (p *Picture) addText(kind shapeKind, x, y int, text string, hue network.Sty
 		return
 	}
 	p.shapes = append(p.shapes, shape{kind, x, y, x, y, hue, text})
-	right := x + vector.Plain(text)/2
+	right := x + vector.PlainWidth(text)/2
 	if kind == textLeft {
-		right = x + vector.Plain(text)
+		right = x + vector.PlainWidth(text)
 	}
 	p.Width, p.Height = max(p.Width, right+margin), max(p.Height, y+10+margin)
 }

@@ -111,7 +111,7 @@ func fieldText(n engine.Node, id string) string {
 // DescribeCard returns what OfCard draws as sentences.
 func DescribeCard(c session.Card) (lines []string) {
 	if page := AlgorithmOf(c); page != nil {
-		return page.QuoteAll()
+		return page.DescribeAllLines()
 	}
 	if g, ok := comparisonOf(c); ok {
 		return g.describe()

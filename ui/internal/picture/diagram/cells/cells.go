@@ -11,34 +11,34 @@ import (
 // Ruler measures in terminal cells. A column consists of its edge, where a wall is drawn, and the
 // text between two brackets.
 var Ruler = &diagram.Ruler{
-	Text: textwidth.Cells, Say: textwidth.Cells, Line: 1, Lane: 1, Frame: 1, Air: 1, Edge: 1,
-	Sign: 1, Gap: 3, Margin: 1, Door: 24, Even: 40, Stars: true,
+	Text: textwidth.Cells, ProseWidth: textwidth.Cells, Line: 1, Lane: 1, Frame: 1, RowPadding: 1, Edge: 1,
+	BracketWidth: 1, Gap: 3, Margin: 1, MinInboxWidth: 24, EqualColumnsLimit: 40, MarksNew: true,
 }
 
 // Large is a Ruler for projectors, with taller hosts and thicker walls.
 var Large = &diagram.Ruler{
-	Text: textwidth.Cells, Say: textwidth.Cells, Line: 1, Lane: 3, Frame: 1, Air: 1, Edge: 2,
-	Sign: 1, Gap: 3, Margin: 1, Door: 24, Even: 60, Stars: true,
+	Text: textwidth.Cells, ProseWidth: textwidth.Cells, Line: 1, Lane: 3, Frame: 1, RowPadding: 1, Edge: 2,
+	BracketWidth: 1, Gap: 3, Margin: 1, MinInboxWidth: 24, EqualColumnsLimit: 60, MarksNew: true,
 }
 
 // Huge is like Large, with space to draw the value in focus in big letters.
 var Huge = &diagram.Ruler{
-	Text: textwidth.Cells, Say: textwidth.Cells, Line: 1, Lane: canvas.LettersHigh, Frame: 1, Air: 1,
-	Edge: 2, Sign: 1, Gap: 3, Margin: 1, Door: 24, Even: 90, Stars: true,
-	Value: func(s string) int { return max(textwidth.Cells(s), canvas.LettersWide(diagram.Unnumbered(s))) },
+	Text: textwidth.Cells, ProseWidth: textwidth.Cells, Line: 1, Lane: canvas.LargeTextHeight, Frame: 1, RowPadding: 1,
+	Edge: 2, BracketWidth: 1, Gap: 3, Margin: 1, MinInboxWidth: 24, EqualColumnsLimit: 90, MarksNew: true,
+	Value: func(s string) int { return max(textwidth.Cells(s), canvas.LargeTextWidth(diagram.Unnumbered(s))) },
 }
 
 // Draw draws a plan at the top of a canvas. aim, which may be nil, returns the click target of an
 // element.
 func Draw(c *canvas.Canvas, p *diagram.Plan, aim func(t *diagram.Placed) canvas.Target) {
-	Brush{Aim: aim}.Draw(c, p)
+	Brush{TargetOf: aim}.Draw(c, p)
 }
 
 // Brush holds the options for drawing a plan.
 type Brush struct {
-	Aim  func(t *diagram.Placed) canvas.Target // returns the click target of an element; may be nil
-	Lit  func(t *diagram.Placed) bool          // reports whether an element is selected; may be nil
-	Loud bool                                  // emphasise the focus of the step, for a projector
+	TargetOf        func(t *diagram.Placed) canvas.Target // returns the click target of an element; may be nil
+	IsSelected      func(t *diagram.Placed) bool          // reports whether an element is selected; may be nil
+	EmphasizesFocus bool                                  // emphasise the focus of the step, for a projector
 }
 
 // Draw draws a plan at the top of a canvas.
@@ -46,17 +46,17 @@ func (b Brush) Draw(c *canvas.Canvas, p *diagram.Plan) {
 	drawStrokes(c, p)
 	for i := range p.Placed {
 		t, on := &p.Placed[i], c
-		if b.Aim != nil {
-			if target := b.Aim(t); target != nil {
-				on = c.Aim(target)
+		if b.TargetOf != nil {
+			if target := b.TargetOf(t); target != nil {
+				on = c.WithTarget(target)
 			}
 		}
 		b.drawElement(on, t)
 	}
 	for i := range p.Placed { // a second pass, so that values do not cover the marks
-		if t := &p.Placed[i]; t.Apart && t.What == diagram.Edge {
+		if t := &p.Placed[i]; t.Differs && t.Kind == diagram.WallEdge {
 			x, y := t.X+t.W, t.Y+t.H/2
-			if left, top := c.Origin(); !c.Is(left+x, top+y, " ") && c.Is(left+x-2, top+y, "░") {
+			if left, top := c.Origin(); !c.HasGlyphAt(left+x, top+y, " ") && c.HasGlyphAt(left+x-2, top+y, "░") {
 				x -= 2 // a value's bracket follows the wall
 			}
 			c.Put(x, y, "≠", canvas.Fresh.Bold())
@@ -66,38 +66,38 @@ func (b Brush) Draw(c *canvas.Canvas, p *diagram.Plan) {
 
 // drawElement draws one element of a state grid or a history in terminal cells.
 func (b Brush) drawElement(c *canvas.Canvas, t *diagram.Placed) {
-	isSelected := b.Lit != nil && b.Lit(t)
-	if isSelected && (t.What == diagram.Name || t.What == diagram.Letter) { // the marker shows the selection without colour
+	isSelected := b.IsSelected != nil && b.IsSelected(t)
+	if isSelected && (t.Kind == diagram.Name || t.Kind == diagram.InboxMessage) { // the marker shows the selection without colour
 		c.Put(t.X-1, t.Y, ">", canvas.Select.Bold())
 	}
 
-	switch t.What {
+	switch t.Kind {
 	case diagram.Frame, diagram.Lane:
 		b.drawOutline(c, t, isSelected)
-	case diagram.Shut: // a column in which the host accepts nothing more
+	case diagram.ClosedColumn: // a column in which the host accepts nothing more
 		for y := range t.H {
 			c.HLine(t.X, t.Y+y, t.W, "░", canvas.Muted)
 		}
 	case diagram.Join: // the line between hosts that hold a decided value
 		c.VLine(t.X, t.Y, t.H, "┃", canvas.Good)
-	case diagram.Edge: // a bound, such as a promise
+	case diagram.WallEdge: // a bound, such as a promise
 		b.drawWall(c, t)
 	case diagram.Value:
 		b.drawValue(c, t)
 	case diagram.Star: // a decided value
 		b.drawStar(c, t)
 	case diagram.Name:
-		style := selectedIf(canvas.Hue(t.Hue-1).Bold(), isSelected || t.Named)
+		style := selectedIf(canvas.Hue(t.Hue-1).Bold(), isSelected || t.IsMentioned)
 		c.Text(t.X, t.Y, t.Text, b.emphasize(style, t))
-	case diagram.Letter: // a message in an inbox
+	case diagram.InboxMessage: // a message in an inbox
 		drawMail(c, t, isSelected)
-	case diagram.Head: // a column heading
+	case diagram.ColumnHeading: // a column heading
 		c.Text(t.X, t.Y, t.Text, headStyle(t))
 	case diagram.Phrase, diagram.Chip:
 		drawPhrase(c, t, isSelected)
 	case diagram.Stroke: // only vector pictures have these lines
 	default:
-		isNewStatus := t.New && t.What == diagram.Saying
+		isNewStatus := t.New && t.Kind == diagram.StatusText
 		c.Text(t.X, t.Y, t.Text, boldIf(canvas.Plain, isNewStatus))
 	}
 }
@@ -105,8 +105,8 @@ func (b Brush) drawElement(c *canvas.Canvas, t *diagram.Placed) {
 // drawOutline draws the border of a host's row: a box for a Frame, or only the two sides for a Lane. The border is
 // heavy if the row is highlighted.
 func (b Brush) drawOutline(c *canvas.Canvas, t *diagram.Placed, isSelected bool) {
-	isFocusOnProjector := b.Loud && t.Point
-	isMentioned := t.Named // by the narration
+	isFocusOnProjector := b.EmphasizesFocus && t.IsFocus
+	isMentioned := t.IsMentioned // by the narration
 
 	style := canvas.Frame
 	switch {
@@ -121,7 +121,7 @@ func (b Brush) drawOutline(c *canvas.Canvas, t *diagram.Placed, isSelected bool)
 		border, side = canvas.Heavy, "┃"
 	}
 
-	if t.What == diagram.Frame {
+	if t.Kind == diagram.Frame {
 		c.Box(canvas.Rect{X: t.X, Y: t.Y, W: t.W, H: t.H}, "", border, style, canvas.Plain)
 		return
 	}
@@ -138,22 +138,22 @@ func (b Brush) drawStar(c *canvas.Canvas, t *diagram.Placed) {
 	}
 
 	end := c.Text(t.X, t.Y, "★ "+t.Text, b.emphasize(canvas.Good.Bold(), t))
-	if t.Apart {
+	if t.Differs {
 		c.Text(end, t.Y, " ≠", canvas.Fresh.Bold())
 	}
 }
 
 func headStyle(t *diagram.Placed) canvas.Style {
-	if t.Named {
-		return emphasis.Subject(canvas.Select)
+	if t.IsMentioned {
+		return emphasis.Fill(canvas.Select)
 	}
 	return canvas.Hue(t.Hue - 1)
 }
 
-// emphasize returns st in bold reverse video if t is the focus and the brush is Loud.
+// emphasize returns st in bold reverse video if t is the focus and EmphasizesFocus is set.
 func (b Brush) emphasize(st canvas.Style, t *diagram.Placed) canvas.Style {
-	if b.Loud && t.Point {
-		return emphasis.Subject(st)
+	if b.EmphasizesFocus && t.IsFocus {
+		return emphasis.Fill(st)
 	}
 	return st
 }
@@ -173,20 +173,20 @@ func boldIf(st canvas.Style, bold bool) canvas.Style {
 }
 
 // drawWall draws a wall as tall as the frame: dashed if it is not enforced, double if it is
-// volatile. A Loud brush draws walls that are not the focus one cell thick.
+// volatile. With EmphasizesFocus, a brush draws walls that are not the focus one cell thick.
 func (b Brush) drawWall(c *canvas.Canvas, t *diagram.Placed) {
 	mark := "█"
 	switch {
-	case t.Wall.Open:
+	case t.Wall.IsRuleOff:
 		mark = "╎"
-	case t.Wall.Soft:
+	case t.Wall.Volatile:
 		mark = "║"
 	}
 	left, top := c.Origin()
 	for x := range t.W {
-		if b.Loud && !t.Point && x < t.W-1 {
+		if b.EmphasizesFocus && !t.IsFocus && x < t.W-1 {
 			for y := t.Y; y < t.Y+t.H; y++ {
-				if c.Is(left+t.X+x-1, top+y, "░") {
+				if c.HasGlyphAt(left+t.X+x-1, top+y, "░") {
 					c.Put(t.X+x, y, "░", canvas.Muted)
 				}
 			}
@@ -208,7 +208,7 @@ func (b Brush) drawValue(c *canvas.Canvas, t *diagram.Placed) {
 		text += "✓"
 	}
 	switch {
-	case h.Coming:
+	case h.InFlight:
 		before, after = "[", "]"
 	case h.Gone:
 		before, after, st = "·", "·", canvas.Muted
@@ -219,11 +219,11 @@ func (b Brush) drawValue(c *canvas.Canvas, t *diagram.Placed) {
 	}
 	st = boldIf(st, h.New)
 	switch wide := textwidth.Cells(text) + 2; {
-	case !b.Loud || !t.Point:
-	case t.H >= canvas.LettersHigh && c.HasLetters(diagram.Unnumbered(text)):
+	case !b.EmphasizesFocus || !t.IsFocus:
+	case t.H >= canvas.LargeTextHeight && c.CanDrawLarge(diagram.Unnumbered(text)):
 		text = diagram.Unnumbered(text)
-		c.Blank(canvas.Rect{X: t.X, Y: t.Y, W: min(t.W, canvas.LettersWide(text)+3), H: t.H})
-		c.Letters(t.X+1, t.Y, text, st.Bold(), h.Gone)
+		c.Blank(canvas.Rect{X: t.X, Y: t.Y, W: min(t.W, canvas.LargeTextWidth(text)+3), H: t.H})
+		c.LargeText(t.X+1, t.Y, text, st.Bold(), h.Gone)
 		return
 	case t.H >= 3: // the box replaces the brackets
 		c.Box(canvas.Rect{X: t.X, Y: t.Y + t.H/2 - 1, W: wide, H: 3}, "", canvas.Heavy, st.Bold(), st)
@@ -231,10 +231,10 @@ func (b Brush) drawValue(c *canvas.Canvas, t *diagram.Placed) {
 			before, after = "┃", "┃"
 		}
 	default:
-		st = emphasis.Subject(st)
+		st = emphasis.Fill(st)
 	}
 	x := c.Text(t.X, t.Y+t.H/2, before+text+after, st)
-	if h.Apart {
+	if h.Differs {
 		c.Put(x-1, t.Y+t.H/2, "≠", canvas.Fresh.Bold())
 	}
 }
@@ -242,7 +242,7 @@ func (b Brush) drawValue(c *canvas.Canvas, t *diagram.Placed) {
 // drawMail draws an inbox entry.
 func drawMail(c *canvas.Canvas, t *diagram.Placed, lit bool) {
 	st := canvas.Plain
-	if t.Mail.Stuck {
+	if t.InboxEntry.IsBlocked {
 		st = canvas.Muted
 	}
 	c.Text(t.X, t.Y, t.Text, selectedIf(boldIf(st, t.New), lit))

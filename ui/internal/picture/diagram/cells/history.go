@@ -22,15 +22,15 @@ func toneStyle(t *diagram.Placed) canvas.Style {
 func drawPhrase(c *canvas.Canvas, t *diagram.Placed, selected bool) {
 	st, x := toneStyle(t), t.X
 	switch {
-	case t.What == diagram.Chip:
+	case t.Kind == diagram.Chip:
 		st = emphasis.Tint(st)
 		if t.New || t.Tone == diagram.Lit || t.Tone == diagram.Bad { // the last step, or the evidence
-			st = emphasis.Subject(toneStyle(t))
+			st = emphasis.Fill(toneStyle(t))
 		}
 		c.HLine(t.X, t.Y, t.W, " ", st)
 		x++
-	case t.Named:
-		st = emphasis.Subject(canvas.Select)
+	case t.IsMentioned:
+		st = emphasis.Fill(canvas.Select)
 		c.Put(t.X-1, t.Y, "▸", canvas.Select.Bold())
 	case selected:
 		c.Put(t.X-1, t.Y, ">", canvas.Select.Bold())
@@ -60,7 +60,7 @@ func drawStrokes(c *canvas.Canvas, p *diagram.Plan) {
 	var arms map[[2]int]int
 	for i := range p.Placed {
 		t := &p.Placed[i]
-		if t.What != diagram.Stroke {
+		if t.Kind != diagram.Stroke {
 			continue
 		}
 		if arms == nil {

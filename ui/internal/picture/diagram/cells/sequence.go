@@ -11,23 +11,23 @@ import (
 )
 
 // Diagram draws a sequence diagram. If time runs down, each step is a row and its message a
-// horizontal arrow; if it runs Right, the picture is transposed. The zoomed-out view (Cell > 0) has
+// horizontal arrow; if IsHorizontal is set, the picture is transposed. The zoomed-out view (Cell > 0) has
 // no labels, and a message is a slanted line from sending to delivery.
 type Diagram struct {
-	*diagram.Time
-	Right  bool
-	Cell   int // cells per step when zoomed out; 0: normal view
-	Digits int // digits of the largest step number
-	Here   int // the current step
+	*diagram.Sequence
+	IsHorizontal bool
+	Cell         int // cells per step when zoomed out; 0: normal view
+	Digits       int // digits of the largest step number
+	CurrentStep  int // the current step
 	// Terse leaves out the line at the current step, and the numbers of the sending steps. Time must run down.
 	Terse bool
 
 	Look func(m *diagram.Moment) Look
-	Lane func(l *diagram.Strand) Look
+	Lane func(l *diagram.Lifeline) Look
 	// zoomed out: the symbol (Mark and Ink) of an event on a lane
-	Mark  func(moment int, l *diagram.Strand) (Look, bool)
-	Write func(c *canvas.Canvas, x, y, most int, text string, st canvas.Style) int // writes text, colouring node names
-	Goes  func(c *canvas.Canvas, y, from, to int)                                  // is told where the arrow of Next is drawn; may be nil
+	Mark        func(moment int, l *diagram.Lifeline) (Look, bool)
+	Write       func(c *canvas.Canvas, x, y, most int, text string, st canvas.Style) int // writes text, colouring node names
+	OnNextArrow func(c *canvas.Canvas, y, from, to int)                                  // is told where the arrow of Next is drawn; may be nil
 
 	c             *canvas.Canvas
 	edge          int // width of the left margin, for lane names or step numbers
@@ -43,12 +43,12 @@ type Diagram struct {
 
 // Look is the style of a moment or a lane.
 type Look struct {
-	Ink  canvas.Style // overrides all of its styles, unless Plain
-	Name canvas.Style // the style of its number or name
-	Lead string       // printed before the number
-	Mark string       // printed after the number
-	Ends bool         // put the label at the receiver
-	Aim  canvas.Target
+	Ink            canvas.Style // overrides all of its styles, unless Plain
+	Name           canvas.Style // the style of its number or name
+	Lead           string       // printed before the number
+	Mark           string       // printed after the number
+	LabelsReceiver bool         // put the label at the receiver
+	Target         canvas.Target
 }
 
 // Sizes in cells.
@@ -65,11 +65,11 @@ const (
 	moreWidth      = 6 // for the count of hidden lanes
 )
 
-// On sets the canvas to draw on and returns the length of the time axis, in cells.
-func (d *Diagram) On(c *canvas.Canvas) int {
+// SetCanvas sets the canvas to draw on and returns the length of the time axis, in cells.
+func (d *Diagram) SetCanvas(c *canvas.Canvas) int {
 	w, h := c.Size()
 	d.c = c
-	if !d.Right {
+	if !d.IsHorizontal {
 		d.edge = max(3, d.Digits+1)
 		d.maxLanes = 1 + max(0, w-d.edge-2-margin)/minLaneGap
 		return h - 1
@@ -86,12 +86,12 @@ func (d *Diagram) On(c *canvas.Canvas) int {
 	return w - d.edge
 }
 
-// Long returns the number of cells that m takes on the time axis.
-func (d *Diagram) Long(m *diagram.Moment) int {
+// MomentLength returns the number of cells that m takes on the time axis.
+func (d *Diagram) MomentLength(m *diagram.Moment) int {
 	switch {
 	case d.Cell > 0:
 		return d.Cell
-	case !d.Right:
+	case !d.IsHorizontal:
 		long := 1
 		for _, n := range m.Notes {
 			long += len(d.wrapNote(n.Text))
@@ -114,8 +114,8 @@ func (d *Diagram) wrapNote(text string) []string {
 	return textwidth.Wrap(text, max(maxLabelWidth, w-d.edge-2))
 }
 
-// Now returns the number of cells that the cursor and the selected next step take on the time axis.
-func (d *Diagram) Now() int { return d.cursorAndPreviewLength() }
+// CursorLength returns the number of cells that the cursor and the selected next step take on the time axis.
+func (d *Diagram) CursorLength() int { return d.cursorAndPreviewLength() }
 
 // cursorWidth is the width of the cursor if time runs right: its line, and a blank on each side.
 const cursorWidth = 3
@@ -129,14 +129,14 @@ func (d *Diagram) cursorAndPreviewLength() int {
 
 	previewLength := 0
 	if d.Next != nil {
-		previewLength = d.Long(d.Next)
+		previewLength = d.MomentLength(d.Next)
 	}
 	if d.Terse { // a terse diagram has no cursor line
 		return previewLength
 	}
 
 	cursorLength := 1 // one row, if time runs down
-	if d.Right {
+	if d.IsHorizontal {
 		cursorLength = cursorWidth
 	}
 	return cursorLength + max(1, previewLength) // without a preview, one blank follows the line
@@ -160,7 +160,7 @@ func (d *Diagram) labelWidth(text string, limit int) int {
 }
 
 // Draw draws the sequence diagram: its lanes, step numbers, steps and cursor. The caller must first set the canvas
-// with [Diagram.On].
+// with [Diagram.SetCanvas].
 func (d *Diagram) Draw() {
 	d.layOut()
 	d.drawLanes()
@@ -202,7 +202,7 @@ func (d *Diagram) drawZoomedOut() {
 			laneOffset := d.lane[k]
 			x, y := d.xy(d.stepOffsets[i], laneOffset)
 			glyph := symbol.Mark
-			clickable := d.c.Aim(symbol.Aim) // a view of the canvas whose cells get the symbol's click target
+			clickable := d.c.WithTarget(symbol.Target) // a view of the canvas whose cells get the symbol's click target
 			clickable.Put(x, y, glyph, symbol.Ink)
 		}
 	}
@@ -212,14 +212,14 @@ func (d *Diagram) drawZoomedOut() {
 func (d *Diagram) layOut() {
 	width, _ := d.c.Size()
 	if len(d.Lanes) > d.maxLanes {
-		if !d.Right {
+		if !d.IsHorizontal {
 			// The note "… 3 more" takes room beside the lanes, so even fewer may fit.
 			width -= moreWidth
 			firstLaneX := d.edge + 2 // just after the step numbers
 			lastLaneX := width - margin
 			d.maxLanes = max(1, 1+(lastLaneX-firstLaneX)/minLaneGap)
 		}
-		d.Keep(d.maxLanes)
+		d.LimitLanes(d.maxLanes)
 	}
 
 	d.placeLanes(width)
@@ -243,7 +243,7 @@ func (d *Diagram) placeStepsAndCursor() {
 
 	const notVisible = -1
 	d.cursor = notVisible
-	currentStep := d.Here
+	currentStep := d.CurrentStep
 	if len(d.Moments) > 0 && d.Moments[0].Step > currentStep+1 {
 		d.allFuture = true // the view is scrolled past the cursor
 	}
@@ -254,10 +254,10 @@ func (d *Diagram) placeStepsAndCursor() {
 			placeCursor() // before the first future step
 		}
 
-		length := d.Long(m)
+		length := d.MomentLength(m)
 		stepCanvas := d.c
-		if clickTarget := d.Look(m).Aim; clickTarget != nil {
-			stepCanvas = d.c.Aim(clickTarget)
+		if clickTarget := d.Look(m).Target; clickTarget != nil {
+			stepCanvas = d.c.WithTarget(clickTarget)
 		}
 		d.stepOffsets = append(d.stepOffsets, offset)
 		reserve(length, stepCanvas)
@@ -272,7 +272,7 @@ func (d *Diagram) placeStepsAndCursor() {
 // placeLanes spreads the lanes over a width. If time runs down and labels would not fit between all
 // lanes, those that exchange no messages move together.
 func (d *Diagram) placeLanes(w int) {
-	if d.Right {
+	if d.IsHorizontal {
 		_, h := d.c.Size()
 		for i := range d.Lanes {
 			d.lane = append(d.lane, min(2, max(1, h-len(d.Lanes)*d.pitch))+i*d.pitch)
@@ -314,7 +314,7 @@ var transposed = map[string]string{"│": "─", "║": "═", "┃": "━", "�
 
 // xy converts a position on the time axis and one across the lanes to canvas coordinates.
 func (d *Diagram) xy(at, across int) (x, y int) {
-	if d.Right {
+	if d.IsHorizontal {
 		return d.edge + at, across
 	}
 	return across, 1 + at
@@ -328,7 +328,7 @@ func (d *Diagram) putGlyph(timeOffset, laneOffset int, glyph string, st canvas.S
 		c = d.canvasAt[timeOffset] // the glyph gets the click target of the step at that offset
 	}
 
-	if t := transposed[glyph]; d.Right && t != "" {
+	if t := transposed[glyph]; d.IsHorizontal && t != "" {
 		glyph = t
 	}
 	x, y := d.xy(timeOffset, laneOffset)
@@ -343,7 +343,7 @@ func (d *Diagram) drawLanes() {
 
 	// A lane runs from its name to the edge of the canvas. In a terse diagram, it stops just after the last step.
 	laneLength := h - 1
-	if d.Right {
+	if d.IsHorizontal {
 		nameWidth := d.edge
 		laneLength = w - nameWidth
 	} else if d.Terse {
@@ -381,9 +381,9 @@ func (d *Diagram) drawLaneName(i int) {
 	name := d.Lanes[i].Name
 	look := d.Lane(&d.Lanes[i])
 	nameStyle := look.Name
-	clickable := d.c.Aim(look.Aim)
+	clickable := d.c.WithTarget(look.Target)
 
-	if d.Right {
+	if d.IsHorizontal {
 		laneY := d.lane[i]
 		marginWidth := d.edge
 		clickable.TextMax(0, laneY, marginWidth-1, name, nameStyle)
@@ -405,7 +405,7 @@ func (d *Diagram) drawLaneName(i int) {
 func (d *Diagram) drawLaneSegment(from, to, across int, glyph string) {
 	for at := from; at < to; at++ {
 		st := canvas.Frame
-		if d.allFuture || (d.cursor >= 0 && at >= d.cursor+d.Now()) {
+		if d.allFuture || (d.cursor >= 0 && at >= d.cursor+d.CursorLength()) {
 			st = canvas.Muted
 		}
 		d.putGlyph(at, across, glyph, st)
@@ -416,24 +416,24 @@ func (d *Diagram) drawLaneSegment(from, to, across int, glyph string) {
 // line beside the lane while an operation is pending, and one beside all lanes while links are cut.
 // That last one ends at known, the end of the last moment.
 func (d *Diagram) drawBar(b *diagram.Bar, from, to, known int) {
-	switch b.What {
-	case diagram.Cuts:
+	switch b.Kind {
+	case diagram.CutBar:
 		across := d.edge
-		if d.Right {
+		if d.IsHorizontal {
 			across = min(d.Cell, 1, d.lane[0]-1)
 		}
 		for at := from; at < known; at++ {
 			d.putGlyph(at, across, "╳", canvas.Danger)
 		}
-	case diagram.Apart:
+	case diagram.PartitionBar:
 		d.drawLaneSegment(from, to, d.lane[b.Lane], [...]string{"│", "║", "┃"}[min(b.Part, 2)])
-	case diagram.Down:
+	case diagram.DownBar:
 		d.drawLaneSegment(from, to, d.lane[b.Lane], "╎")
-	case diagram.Asks:
+	case diagram.PendingBar:
 		beside := d.lane[b.Lane] - 1
 		switch {
-		case d.Cell > 0, d.Right && beside < 1:
-		case d.Right:
+		case d.Cell > 0, d.IsHorizontal && beside < 1:
+		case d.IsHorizontal:
 			d.drawLaneSegment(from, to, beside, "▂")
 		default:
 			d.drawLaneSegment(from, to, beside, "┃")
@@ -454,7 +454,7 @@ func (d *Diagram) drawStepNumbers() {
 	d.isColumnTaken = make([]bool, width) // the columns that the numbers occupy so far
 
 	drawNumber := d.drawNumberInMargin
-	if d.Right {
+	if d.IsHorizontal {
 		drawNumber = d.drawNumberOnTop
 	}
 
@@ -527,7 +527,7 @@ func (d *Diagram) drawNumberOnTop(i int, look Look) {
 func (d *Diagram) drawCursor() {
 	w, h := d.c.Size()
 	switch {
-	case d.Right: // time runs to the right, so the line is vertical
+	case d.IsHorizontal: // time runs to the right, so the line is vertical
 		const padding = 1 // a vertical line has a blank column on each side
 		x, _ := d.xy(d.cursor+padding, 0)
 		d.c.VLine(x, 0, h, "┃", canvas.Select.Bold())
@@ -549,11 +549,11 @@ func (d *Diagram) drawCursor() {
 func (d *Diagram) drawPreview() {
 	start, end := d.previewSpan() // offsets on the time axis
 	look := d.Look(d.Next)
-	clickTarget := look.Aim
+	clickTarget := look.Target
 	d.setClickTarget(start, end, clickTarget)
 
 	// Step numbers are in the top row if time runs right, and in the left margin if time runs down.
-	timeRunsDown := !d.Right
+	timeRunsDown := !d.IsHorizontal
 	x, y := d.xy(start, 0)
 	if timeRunsDown {
 		marginWidth := d.edge
@@ -573,7 +573,7 @@ func (d *Diagram) drawPreview() {
 func (d *Diagram) setClickTarget(start, end int, target canvas.Target) {
 	// Each position on the axis is drawn through its own view of the canvas, which tags the cells with a target.
 	for i := start; i < min(end, len(d.canvasAt)); i++ {
-		d.canvasAt[i] = d.c.Aim(target)
+		d.canvasAt[i] = d.c.WithTarget(target)
 	}
 }
 
@@ -581,7 +581,7 @@ func (d *Diagram) setClickTarget(start, end int, target canvas.Target) {
 // after the line that marks the cursor. If time runs down, it is a single row.
 func (d *Diagram) previewSpan() (start, end int) {
 	end = d.cursor + d.cursorAndPreviewLength()
-	if !d.Right {
+	if !d.IsHorizontal {
 		return end - 1, end
 	}
 	return d.cursor + cursorWidth, end
@@ -590,7 +590,7 @@ func (d *Diagram) previewSpan() (start, end int) {
 // reportArrowForAnimation tells the diagram's owner where the next step's message is drawn, so that the owner can
 // animate it: in row y, from the sender's column to the receiver's.
 func (d *Diagram) reportArrowForAnimation(y int) {
-	onNextArrow := d.Goes // an optional callback
+	onNextArrow := d.OnNextArrow // an optional callback
 	arrow := d.Next.Arrow
 	if onNextArrow != nil && isMessageArrow(arrow) {
 		onNextArrow(d.c, y, d.lane[arrow.From], d.lane[arrow.To])
@@ -598,7 +598,7 @@ func (d *Diagram) reportArrowForAnimation(y int) {
 }
 
 // isMessageArrow reports whether a step's arrow, which may be nil, shows a message. The other arrows, marked with
-// diagram.Links, show a network link that is cut or healed.
+// diagram.LinkChange, show a network link that is cut or healed.
 func isMessageArrow(arrow *diagram.Arrow) bool {
-	return arrow != nil && arrow.End != diagram.Links
+	return arrow != nil && arrow.End != diagram.LinkChange
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // dotSymbols maps each kind of dot to its glyph and style.
-var dotSymbols = map[diagram.Sort]struct {
+var dotSymbols = map[diagram.DotKind]struct {
 	glyph string
 	style canvas.Style
 }{
@@ -41,7 +41,7 @@ func (d *Diagram) drawMoment(m *diagram.Moment, at int, isNext bool, look Look) 
 	}
 
 	for _, dot := range slices.Backward(m.Dots) { // the first dot ends up on top
-		symbol := dotSymbols[dot.Sort]
+		symbol := dotSymbols[dot.Kind]
 		if isNext && symbol.glyph == "●" {
 			symbol.glyph = "○"
 		}
@@ -57,7 +57,7 @@ func (d *Diagram) drawMoment(m *diagram.Moment, at int, isNext bool, look Look) 
 // drawLabel draws a step's label next to its arrow, or else its first dot, or else the first lane. It returns the
 // label's length along the time axis.
 func (d *Diagram) drawLabel(m *diagram.Moment, at int, look Look) int {
-	timeRunsDown := !d.Right
+	timeRunsDown := !d.IsHorizontal
 	length := 1
 	if !timeRunsDown {
 		length = d.labelWidth(m.Text, maxLabelWidth)
@@ -66,7 +66,7 @@ func (d *Diagram) drawLabel(m *diagram.Moment, at int, look Look) int {
 	style := labelStyle(m, look)
 	switch {
 	case m.Arrow != nil && timeRunsDown:
-		d.labelArrow(m, at, style, look.Ends)
+		d.labelArrow(m, at, style, look.LabelsReceiver)
 	case m.Arrow != nil:
 		d.writeBelow(at, length, d.lane[m.Arrow.To], m.Text, style)
 	case len(m.Dots) > 0:
@@ -85,7 +85,7 @@ func labelStyle(m *diagram.Moment, look Look) canvas.Style {
 	case isMessage && m.Arrow.End == diagram.Lost:
 		return look.inkOr(canvas.Danger)
 	case !isMessage && len(m.Dots) > 0:
-		return look.inkOr(dotSymbols[m.Dots[0].Sort].style)
+		return look.inkOr(dotSymbols[m.Dots[0].Kind].style)
 	}
 	return look.Ink
 }
@@ -98,7 +98,7 @@ func (d *Diagram) drawNote(note diagram.Note, at int, look Look) int {
 	}
 
 	style := noteStyle(note, look)
-	if d.Right {
+	if d.IsHorizontal {
 		return d.drawNoteBelowLane(note, at, style)
 	}
 	return d.drawNoteBesideLane(note, at, style)
@@ -161,7 +161,7 @@ func (d *Diagram) drawArrow(m *diagram.Moment, at int, pen string, look Look) {
 		root, head = "┤", "◂"
 	}
 	switch m.Arrow.End {
-	case diagram.Links:
+	case diagram.LinkChange:
 		pen, head, st = "╌", "╌", look.inkOr(canvas.Danger)
 	case diagram.Lost:
 		head, st = "⊘", look.inkOr(canvas.Danger)
@@ -176,11 +176,11 @@ func (d *Diagram) drawArrow(m *diagram.Moment, at int, pen string, look Look) {
 		d.putGlyph(at, x, glyph, st)
 	}
 	d.putGlyph(at, from, root, st)
-	if d.Right && m.Arrow.End != diagram.Arrives { // a head beside the lane would collide with text
+	if d.IsHorizontal && m.Arrow.End != diagram.Arrives { // a head beside the lane would collide with text
 		by = 0
 	}
 	d.putGlyph(at, to-by, head, st)
-	if tail := d.sentLabel(m); d.Right && tail != "" {
+	if tail := d.sentLabel(m); d.IsHorizontal && tail != "" {
 		x, y := d.xy(at, from+1)
 		if to > from {
 			x++
@@ -191,7 +191,7 @@ func (d *Diagram) drawArrow(m *diagram.Moment, at int, pen string, look Look) {
 
 // sentLabel returns the number of the step that sent the message, in parentheses, or "".
 func (d *Diagram) sentLabel(m *diagram.Moment) string {
-	if d.Terse || m.Arrow.End == diagram.Links || m.Arrow.Sent < 0 {
+	if d.Terse || m.Arrow.End == diagram.LinkChange || m.Arrow.Sent < 0 {
 		return ""
 	}
 	return "(" + strconv.Itoa(m.Arrow.Sent) + ")"
@@ -326,7 +326,7 @@ func (d *Diagram) setOff(label string, lane, by int) string {
 // stepWidth. It returns the offset across the lanes at which the caller should draw the symbol that goes with the
 // text: on the lane itself, unless the text had to be moved.
 func (d *Diagram) writeBeside(timeOffset, stepWidth, laneOffset int, text string, st canvas.Style) (symbolOffset int) {
-	if d.Right {
+	if d.IsHorizontal {
 		d.writeBelow(timeOffset, stepWidth, laneOffset, text, st)
 		return laneOffset
 	}
@@ -386,7 +386,7 @@ func (d *Diagram) drawSlanted(i int, m *diagram.Moment, look Look) {
 	// The line starts one cell off on both axes, so as not to cover the message that the sender has just received.
 	senderLane := d.lane[m.Arrow.From]
 	receiverLane := d.lane[m.Arrow.To]
-	cellsPerStep := d.Long(m)
+	cellsPerStep := d.MomentLength(m)
 	startTime := (sendingStep-d.Moments[0].Step)*cellsPerStep + 1
 	startAcross := senderLane + direction(senderLane, receiverLane)
 	endTime := d.stepOffsets[i]
@@ -417,7 +417,7 @@ func (d *Diagram) drawSlantedArrow(x0, y0, x1, y1 int, style canvas.Style) {
 		glyph := lineGlyph(nextX-x, nextY-y, isHead)
 
 		offsetAcrossLanes := x
-		if d.Right {
+		if d.IsHorizontal {
 			offsetAcrossLanes = y
 		}
 		isStraight := glyph == "─" || glyph == "│"

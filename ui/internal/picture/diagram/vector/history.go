@@ -24,15 +24,15 @@ func (w *Writer) toneColour(t *diagram.Placed) string {
 // drawPhrase draws words of a history. A chip is solid if it is lit or is evidence of a violation.
 func (w *Writer) drawPhrase(t *diagram.Placed) {
 	colour, x := w.toneColour(t), t.X
-	bold := t.What == diagram.Chip || t.Hue > 0 || t.Tone >= diagram.Strong
-	if t.What == diagram.Chip {
+	bold := t.Kind == diagram.Chip || t.Hue > 0 || t.Tone >= diagram.Strong
+	if t.Kind == diagram.Chip {
 		look := fmt.Sprintf(`fill="%s" fill-opacity=".15" stroke="%[1]s" stroke-width="1.5"`, colour)
 		if t.Hue == 0 && (t.Tone == diagram.Lit || t.Tone == diagram.Bad) {
 			look, colour = fmt.Sprintf(`fill="%s"`, colour), w.Paper
 		}
 		w.Rect(t.X, t.Y-1, t.W, t.H+2, 6, fmt.Sprintf(`fill="%s"`, w.Paper)) // hides the lines below it
 		w.Rect(t.X, t.Y-1, t.W, t.H+2, 6, look)
-		x += Ruler.Sign
+		x += Ruler.BracketWidth
 	}
 	w.Text(x, t.Y, t.Text, colour, bold)
 }
@@ -43,8 +43,8 @@ func (w *Writer) drawStroke(t *diagram.Placed) {
 	if t.Tone == diagram.Faint && t.Hue == 0 {
 		thickness = 1
 	}
-	x, y := t.X+Ruler.Sign/2, t.Y+Ruler.Line/2
-	dx, dy := t.W-Ruler.Sign, t.H-Ruler.Line
+	x, y := t.X+Ruler.BracketWidth/2, t.Y+Ruler.Line/2
+	dx, dy := t.W-Ruler.BracketWidth, t.H-Ruler.Line
 	w.Add(`<path d="M%d %dl%d %d" stroke="%s" stroke-width="%d" stroke-linecap="round"/>`, x, y, dx, dy, colour, thickness)
 	switch {
 	case t.Text == "":

@@ -32,13 +32,13 @@ func (d *drawing) placeLabels() {
 		case len(m.Dots) > 0:
 			at.lane = m.Dots[0].Lane
 		}
-		if m.Wrong != "" {
-			violations = append(violations, &label{"✗ " + m.Wrong, "", d.Bad, true, []spot{at}})
+		if m.Violation != "" {
+			violations = append(violations, &label{"✗ " + m.Violation, "", d.Bad, true, []spot{at}})
 		}
-		if m.Star != "" {
-			settled = append(settled, &label{"★ " + m.Star, "", d.Good, true, []spot{at}})
+		if m.Decided != "" {
+			settled = append(settled, &label{"★ " + m.Decided, "", d.Good, true, []spot{at}})
 		}
-		hasLine := len(d.paths[i]) > 0 || (m.Arrow != nil && m.Arrow.End == diagram.Links) // a link's line shows its ends
+		hasLine := len(d.paths[i]) > 0 || (m.Arrow != nil && m.Arrow.End == diagram.LinkChange) // a link's line shows its ends
 		if !hasLine && m.Text != "" && !d.isOperationEnd(at) && (!m.Plain || isOrdinary(m)) {
 			actions = append(actions, &label{m.Text, m.Short, d.Black, false, []spot{at}})
 		}
@@ -62,7 +62,7 @@ func (d *drawing) placeLabels() {
 }
 
 // isOrdinary reports whether a step has only a round dot, which does not say what happened.
-func isOrdinary(m *diagram.Moment) bool { return len(m.Dots) == 1 && m.Dots[0].Sort == diagram.Event }
+func isOrdinary(m *diagram.Moment) bool { return len(m.Dots) == 1 && m.Dots[0].Kind == diagram.Event }
 
 func (d *drawing) placeLabel(l *label) {
 	if !d.tryPlaceLabel(l, l.full) && (l.short == "" || !d.tryPlaceLabel(l, l.short)) {
@@ -147,7 +147,7 @@ const labelPadding = 5
 // tryLabelArrow writes text in a frame on the arrow of a moment, as near to its middle as possible, and
 // reports whether there was a place that covers at most so many other arrows.
 func (d *drawing) tryLabelArrow(moment int, text string, crossings int) bool {
-	path, width := d.paths[moment], Plain(text)+2*labelPadding
+	path, width := d.paths[moment], PlainWidth(text)+2*labelPadding
 	for _, shift := range []int{0, width / 4, -width / 4, width/2 - 10, 10 - width/2} {
 		for n := range 29 {
 			along := 0.5 + float64((n+1)/2*(1-n%2*2))/36 // 0.5, then further out on alternate sides
@@ -191,9 +191,9 @@ func (d *drawing) isOperationEnd(at spot) bool {
 // tryPlaceLabel writes text in the free place nearest to one of l's spots, and reports whether
 // there was one.
 func (d *drawing) tryPlaceLabel(l *label, text string) bool {
-	width := Plain(text)
+	width := PlainWidth(text)
 	if l.bold {
-		width = Bold(text)
+		width = BoldWidth(text)
 	}
 	best, least := box{}, 1<<30
 	for _, o := range l.at {

@@ -32,11 +32,11 @@ const fontSize = 16
 // symbolWidth is the width of a symbol that is drawn as a shape.
 const symbolWidth = 13
 
-// Bold returns the width of s in bold type, in pixels.
-func Bold(s string) int { return textWidth(s, &boldWidths) }
+// BoldWidth returns the width of s in bold type, in pixels.
+func BoldWidth(s string) int { return textWidth(s, &boldWidths) }
 
-// Plain returns the width of s in regular type, in pixels.
-func Plain(s string) int { return textWidth(s, &plainWidths) }
+// PlainWidth returns the width of s in regular type, in pixels.
+func PlainWidth(s string) int { return textWidth(s, &plainWidths) }
 
 func textWidth(s string, advances *[95]uint16) int {
 	sum, marks := 0, 0
@@ -74,4 +74,4 @@ var shapes = map[rune]string{
 }
 
 // Wrap breaks s into lines that are no wider than w in bold type.
-func Wrap(s string, w int) []string { return diagram.Wrap(Bold, s, w) }
+func Wrap(s string, w int) []string { return diagram.Wrap(BoldWidth, s, w) }

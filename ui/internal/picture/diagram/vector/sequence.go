@@ -23,13 +23,13 @@ const (
 	labelGap        = 18 // between two labels on a line
 )
 
-// MostSteps is the largest number of steps that are legible side by side.
-const MostSteps = 14
+// MaxSteps is the largest number of steps that are legible side by side.
+const MaxSteps = 14
 
 // drawing holds the working state while a sequence diagram is drawn.
 type drawing struct {
 	*Writer
-	t         *diagram.Time
+	t         *diagram.Sequence
 	down      bool
 	lane      []int // position of each lane: x if time runs down, else y
 	at        []int // position of each moment on the time axis
@@ -44,13 +44,13 @@ type drawing struct {
 
 type box struct{ x, y, w, h int }
 
-// Time draws a sequence diagram with time running right, and returns its width and height. Steps
+// DrawSequence draws a sequence diagram with time running right, and returns its width and height. Steps
 // are narrowed, down to a minimum, to fit in wide.
-func (w *Writer) Time(t *diagram.Time, wide int) (int, int) {
+func (w *Writer) DrawSequence(t *diagram.Sequence, wide int) (int, int) {
 	d := &drawing{Writer: w, t: t, paths: map[int][][4]float64{}}
 	laneHeight := max(minLaneHeight, min(maxLaneHeight, allLanesHeight/max(1, len(t.Lanes))))
 	for i, l := range t.Lanes {
-		d.from = max(d.from, 12+Bold(l.Name)+14)
+		d.from = max(d.from, 12+BoldWidth(l.Name)+14)
 		d.lane = append(d.lane, headerHeight+laneHeight*i+minLaneHeight/2)
 	}
 	step := max(minStepWidth, min(maxStepWidth, (wide-d.from-24)/(len(t.Moments)+1)))
@@ -59,10 +59,10 @@ func (w *Writer) Time(t *diagram.Time, wide int) (int, int) {
 	for i, m := range t.Moments {
 		d.at = append(d.at, d.from+step*(i+1)-step/3)
 		n := strconv.Itoa(m.Step)
-		d.Text(d.at[i]-Plain(n)/2, 2, n, w.Faint, false)
+		d.Text(d.at[i]-PlainWidth(n)/2, 2, n, w.Faint, false)
 	}
 	for i, l := range t.Lanes {
-		d.Text(d.from-14-Bold(l.Name), d.lane[i]-11, l.Name, d.Hues[l.Hue], true)
+		d.Text(d.from-14-BoldWidth(l.Name), d.lane[i]-11, l.Name, d.Hues[l.Hue], true)
 		d.taken = append(d.taken, box{0, d.lane[i] - 2, d.width, 4})
 	}
 	d.drawShapes()
@@ -71,25 +71,25 @@ func (w *Writer) Time(t *diagram.Time, wide int) (int, int) {
 	return d.width, d.footnoteY
 }
 
-// TimeDown draws a sequence diagram with time running down and captions beside the lanes. It
+// DrawSequenceDown draws a sequence diagram with time running down and captions beside the lanes. It
 // returns the width, which is at least wide, and the height.
-func (w *Writer) TimeDown(t *diagram.Time, wide int) (int, int) {
+func (w *Writer) DrawSequenceDown(t *diagram.Sequence, wide int) (int, int) {
 	d := &drawing{Writer: w, t: t, down: true, from: headerHeight}
 	lane, captionWidth, number := 44, 0, 0
 	for _, l := range t.Lanes {
-		lane = max(lane, Bold(l.Name)+12)
+		lane = max(lane, BoldWidth(l.Name)+12)
 	}
 	for _, m := range t.Moments {
-		captionWidth, number = max(captionWidth, Plain(m.Text)), max(number, Plain(strconv.Itoa(m.Step)))
+		captionWidth, number = max(captionWidth, PlainWidth(m.Text)), max(number, PlainWidth(strconv.Itoa(m.Step)))
 		for _, n := range m.Notes {
-			captionWidth = max(captionWidth, Bold(n.Mark+" "+n.Text))
+			captionWidth = max(captionWidth, BoldWidth(n.Mark+" "+n.Text))
 		}
 	}
 	captionWidth = min(captionWidth, maxCaptionWidth)
 	lane = max(lane, min(maxLaneWidth, (wide-captionWidth-number-60)/max(1, len(t.Lanes))))
 	for i, l := range t.Lanes {
 		d.lane = append(d.lane, 12+lane*i+lane/2)
-		d.Text(d.lane[i]-Bold(l.Name)/2, 4, l.Name, d.Hues[l.Hue], true)
+		d.Text(d.lane[i]-BoldWidth(l.Name)/2, 4, l.Name, d.Hues[l.Hue], true)
 	}
 	x := 12 + lane*len(t.Lanes) + number + 24
 	d.width = max(wide, x+captionWidth+12)
@@ -107,7 +107,7 @@ func (w *Writer) TimeDown(t *diagram.Time, wide int) (int, int) {
 // drawCaption writes the number, label and notes of a moment at x, y and returns their height.
 func (d *drawing) drawCaption(m *diagram.Moment, x, y int) (height int) {
 	n := strconv.Itoa(m.Step)
-	d.Text(x-10-Plain(n), y, n, d.Faint, false)
+	d.Text(x-10-PlainWidth(n), y, n, d.Faint, false)
 	write := func(text, colour string, bold bool) {
 		for _, l := range Wrap(text, d.width-x-12) {
 			d.Text(x, y+height, l, colour, bold)
@@ -157,8 +157,8 @@ func (d *drawing) drawShapes() {
 			}
 		}
 	}
-	for i := range d.t.Under {
-		d.drawInFlight(&d.t.Under[i])
+	for i := range d.t.InFlight {
+		d.drawInFlight(&d.t.InFlight[i])
 	}
 	for i := range d.t.Moments {
 		for _, o := range d.t.Moments[i].Dots {
@@ -196,23 +196,23 @@ func (d *drawing) drawLaneSegment(lane, from, to int, look string) {
 
 func (d *drawing) drawBar(b *diagram.Bar) {
 	from, to := d.timePos(b.From), d.timePos(b.To)
-	switch b.What {
-	case diagram.Cuts: // beside all lanes
+	switch b.Kind {
+	case diagram.CutBar: // beside all lanes
 		x1, y1 := d.orient(from, 5)
 		x2, y2 := d.orient(to, 5)
 		if !d.down {
 			y1, y2 = headerHeight-6, headerHeight-6
 		}
 		d.Add(`<path d="M%d %dL%d %d" stroke="%s" stroke-width="3" stroke-dasharray="6 4"/>`, x1, y1, x2, y2, d.Bad)
-	case diagram.Apart: // a double line
+	case diagram.PartitionBar: // a double line
 		d.drawLaneSegment(b.Lane, from, to, fmt.Sprintf(`stroke="%s" stroke-width="%d"`, d.Frame, 3+2*b.Part))
 		d.drawLaneSegment(b.Lane, from, to, fmt.Sprintf(`stroke="%s" stroke-width="%d"`, d.Paper, 1+2*b.Part))
-	case diagram.Down:
+	case diagram.DownBar:
 		d.drawLaneSegment(b.Lane, from, to, fmt.Sprintf(`stroke="%s" stroke-width="7"`, d.Paper))
 		d.drawLaneSegment(b.Lane, from, to, fmt.Sprintf(`stroke="%s" stroke-width="1.5" stroke-dasharray="2 6"`, d.Faint))
-	case diagram.Asks:
+	case diagram.PendingBar:
 		hue := d.Good
-		if b.Wrong {
+		if b.IsViolation {
 			hue = d.Bad
 		}
 		if b.Text == "" {
@@ -259,7 +259,7 @@ func (d *drawing) drawArrow(w *diagram.Arrow, at int) {
 	ex, ey := d.xy(at, w.To)
 	x2, y2 := float64(ex), float64(ey)
 	switch w.End {
-	case diagram.Links:
+	case diagram.LinkChange:
 		bx, by := d.xy(at, w.From)
 		d.Add(`<path d="M%d %dL%d %d" stroke="%s" stroke-width="1.5" stroke-dasharray="6 4"/>`, bx, by, ex, ey, d.Bad)
 		return
@@ -337,7 +337,7 @@ func (d *drawing) drawDot(moment int, o diagram.Dot) {
 	mark := func(colour string, sign rune, turn string) {
 		d.Add(`<path transform="translate(%d %d)%s" fill="%s" d="%s"/>`, x, y, turn, colour, shapes[sign])
 	}
-	switch o.Sort {
+	switch o.Kind {
 	case diagram.Crash:
 		mark(d.Bad, '▼', "")
 	case diagram.Restart:

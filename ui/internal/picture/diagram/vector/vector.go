@@ -12,7 +12,7 @@ import (
 
 // Ruler measures in pixels.
 var Ruler = &diagram.Ruler{
-	Text: Bold, Say: Plain, Line: 21, Lane: 32, Air: 13, Edge: 9, Sign: 9, Gap: 16, Margin: 12, Door: 210, Even: 620, Middle: true,
+	Text: BoldWidth, ProseWidth: PlainWidth, Line: 21, Lane: 32, RowPadding: 13, Edge: 9, BracketWidth: 9, Gap: 16, Margin: 12, MinInboxWidth: 210, EqualColumnsLimit: 620, CentresValues: true,
 }
 
 // Ink is a colour palette.
@@ -50,9 +50,9 @@ func (w *Writer) Rect(x, y, wide, high, round int, look string) {
 // Text writes a line of text between y and y+21 and returns the x at which it ends. A fallback font
 // is stretched to the measured width.
 func (w *Writer) Text(x, y int, s, colour string, bold bool) (end int) {
-	weight, width := "", Plain
+	weight, width := "", PlainWidth
 	if bold {
-		weight, width = ` font-weight="700"`, Bold
+		weight, width = ` font-weight="700"`, BoldWidth
 	}
 	run := ""
 	flush := func() {
@@ -85,9 +85,9 @@ func escapeXML(s string) string {
 // Draw draws a plan.
 func (w *Writer) Draw(p *diagram.Plan) {
 	for _, layer := range []func(*diagram.Placed) bool{
-		func(t *diagram.Placed) bool { return t.What < diagram.Join },
-		func(t *diagram.Placed) bool { return t.What == diagram.Join || t.What == diagram.Stroke },
-		func(t *diagram.Placed) bool { return t.What > diagram.Join && t.What != diagram.Stroke },
+		func(t *diagram.Placed) bool { return t.Kind < diagram.Join },
+		func(t *diagram.Placed) bool { return t.Kind == diagram.Join || t.Kind == diagram.Stroke },
+		func(t *diagram.Placed) bool { return t.Kind > diagram.Join && t.Kind != diagram.Stroke },
 	} {
 		for i := range p.Placed {
 			if t := &p.Placed[i]; layer(t) {
@@ -99,28 +99,28 @@ func (w *Writer) Draw(p *diagram.Plan) {
 
 // outline marks a row or a column's heading that the narration mentions.
 func (w *Writer) outline(t *diagram.Placed) {
-	switch style := fmt.Sprintf(`fill="none" stroke="%s" stroke-width="2.5"`, w.Black); t.What {
+	switch style := fmt.Sprintf(`fill="none" stroke="%s" stroke-width="2.5"`, w.Black); t.Kind {
 	case diagram.Lane:
 		w.Rect(t.X, t.Y, t.W, t.H, 5, style)
 	case diagram.Phrase:
 		w.Rect(t.X-5, t.Y-1, t.W+10, t.H+2, 5, style)
-	case diagram.Head:
-		w.Rect(t.X-2, t.Y-3, t.W-Ruler.Sign+4, t.H, 5, style)
+	case diagram.ColumnHeading:
+		w.Rect(t.X-2, t.Y-3, t.W-Ruler.BracketWidth+4, t.H, 5, style)
 	}
 }
 
 func (w *Writer) drawElement(t *diagram.Placed) {
-	if t.Named {
+	if t.IsMentioned {
 		defer w.outline(t)
 	}
-	switch t.What {
+	switch t.Kind {
 	case diagram.Lane:
 		w.Rect(t.X, t.Y, t.W, t.H, 5, fmt.Sprintf(`fill="%s" stroke="%s"`, w.Paper, w.Frame))
-	case diagram.Shut:
+	case diagram.ClosedColumn:
 		w.Rect(t.X, t.Y+1, t.W+4, t.H-2, 3, fmt.Sprintf(`fill="%s"`, w.Shut))
 	case diagram.Join:
 		w.Rect(t.X-2, t.Y-2, 4, t.H+4, 0, fmt.Sprintf(`fill="%s"`, w.Good))
-	case diagram.Edge:
+	case diagram.WallEdge:
 		w.drawWall(t)
 	case diagram.Value:
 		w.drawValue(t)
@@ -130,21 +130,21 @@ func (w *Writer) drawElement(t *diagram.Placed) {
 			return
 		}
 		text := "★ " + t.Text
-		w.Text(t.X+(t.W+Ruler.Edge-Bold(text)-Bold("★ "))/2, t.Y+1, text, w.Good, true)
-	case diagram.Head:
-		w.Text(t.X+(t.W-Ruler.Sign-Bold(t.Text))/2, t.Y-3, t.Text, w.Hues[t.Hue], true)
+		w.Text(t.X+(t.W+Ruler.Edge-BoldWidth(text)-BoldWidth("★ "))/2, t.Y+1, text, w.Good, true)
+	case diagram.ColumnHeading:
+		w.Text(t.X+(t.W-Ruler.BracketWidth-BoldWidth(t.Text))/2, t.Y-3, t.Text, w.Hues[t.Hue], true)
 	case diagram.Name:
 		w.Text(t.X, t.Y, t.Text, w.Hues[t.Hue], true)
-	case diagram.Order:
+	case diagram.OrderSign:
 		w.Text(t.X-4, t.Y-3, t.Text, w.Faint, false)
-	case diagram.Way:
+	case diagram.AxisCaption:
 		w.Text(t.X, t.Y-3, t.Text, w.Faint, false)
 	case diagram.Phrase, diagram.Chip:
 		w.drawPhrase(t)
 	case diagram.Stroke:
 		w.drawStroke(t)
 	case diagram.Frame:
-	case diagram.Saying:
+	case diagram.StatusText:
 		w.Text(t.X, t.Y, t.Text, w.Black, false)
 	default:
 		w.Text(t.X, t.Y, t.Text, w.Faint, false)
@@ -156,9 +156,9 @@ func (w *Writer) drawElement(t *diagram.Placed) {
 func (w *Writer) drawWall(t *diagram.Placed) {
 	look := fmt.Sprintf(`fill="%s"`, w.Black)
 	switch {
-	case t.Wall.Open:
+	case t.Wall.IsRuleOff:
 		look = fmt.Sprintf(`fill="none" stroke="%s" stroke-dasharray="3 3"`, w.Black)
-	case t.Wall.Soft:
+	case t.Wall.Volatile:
 		look = fmt.Sprintf(`fill="%s" stroke="%s" stroke-width="2"`, w.Paper, w.Black)
 	}
 	w.Rect(t.X-1, t.Y-4, 7, t.H+8, 1, look)
@@ -170,7 +170,7 @@ func (w *Writer) drawValue(t *diagram.Placed) {
 	h, hue := t.Held, w.Hues[t.Hue]
 	look, ink := fmt.Sprintf(`fill="%s" fill-opacity=".15" stroke="%s" stroke-width="1.5"`, hue, hue), hue
 	switch {
-	case h.Coming:
+	case h.InFlight:
 		look = fmt.Sprintf(`fill="%s" stroke="%s" stroke-width="1.5" stroke-dasharray="4 3"`, w.Paper, hue)
 	case h.Gone:
 		look, ink = `fill="none"`, w.Faint
@@ -183,13 +183,13 @@ func (w *Writer) drawValue(t *diagram.Placed) {
 	if h.Known {
 		text += "✓"
 	}
-	wide := max(Bold(text)+2*Ruler.Sign-4, 30)
+	wide := max(BoldWidth(text)+2*Ruler.BracketWidth-4, 30)
 	middle := t.X + (t.W-2)/2
 	if h.Decided {
 		w.Rect(middle-wide/2-3, t.Y+1, wide+6, t.H-2, 9, fmt.Sprintf(`fill="%s" stroke="%s" stroke-width="2.5"`, w.Paper, w.Good))
 	}
 	w.Rect(middle-wide/2, t.Y+4, wide, t.H-8, 6, look)
-	w.Text(middle-Bold(text)/2, t.Y+5, text, ink, true)
+	w.Text(middle-BoldWidth(text)/2, t.Y+5, text, ink, true)
 	if h.Gone {
 		w.strikeOut(middle, t.Y+t.H/2, text)
 	}
@@ -197,10 +197,10 @@ func (w *Writer) drawValue(t *diagram.Placed) {
 
 // drawStruckText writes text centred on middle and struck out.
 func (w *Writer) drawStruckText(middle, y int, text string) {
-	w.Text(middle-Bold(text)/2, y, text, w.Faint, true)
+	w.Text(middle-BoldWidth(text)/2, y, text, w.Faint, true)
 	w.strikeOut(middle, y+11, text)
 }
 
 func (w *Writer) strikeOut(middle, y int, text string) {
-	w.Rect(middle-Bold(text)/2-2, y, Bold(text)+4, 2, 0, fmt.Sprintf(`fill="%s"`, w.Faint))
+	w.Rect(middle-BoldWidth(text)/2-2, y, BoldWidth(text)+4, 2, 0, fmt.Sprintf(`fill="%s"`, w.Faint))
 }

@@ -46,16 +46,16 @@ func Scan(s *script.Script, start *engine.World) ([]*engine.World, Use) {
 	return states, Use{}
 }
 
-// SetAside tells the view of p which messages the script has abandoned, if the script has chosen that step. It tells
+// MarkAbandoned tells the view of p which messages the script has abandoned, if the script has chosen that step. It tells
 // nothing while a question is open, because what a script does later might answer it.
-func (u Use) SetAside(view *network.View, p *timeline.Point) {
-	if view.Asks || !u.choices[p.Choice] {
+func (u Use) MarkAbandoned(view *network.View, p *timeline.Point) {
+	if view.HasOpenQuestion || !u.choices[p.Choice] {
 		return
 	}
 
 	view.Abandoned = func(m *engine.Message) bool { return u.isAbandoned(m, p.Step) }
 	if p.State().System().Protocol().Outside { // a shrunk counterexample abandons so many that even new ones are grey
-		view.Spare = view.Abandoned
+		view.IsObsolete = view.Abandoned
 	}
 }
 

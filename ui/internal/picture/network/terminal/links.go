@@ -59,7 +59,7 @@ func drawLinks(c *canvas.Canvas, pic *network.Picture) {
 		p.trunk = uint16(slices.Index(trunks, l.Trunk))
 		p.link, p.canvas, p.style = l, c, Style(l.Style)
 		if l.From != "" {
-			p.canvas = c.Aim(network.Target{Host: l.From, Peer: l.To})
+			p.canvas = c.WithTarget(network.Target{Host: l.From, Peer: l.To})
 		}
 		if l.Weight > network.Recent {
 			p.style = p.style.Bold() // for a theme without colours
@@ -67,7 +67,7 @@ func drawLinks(c *canvas.Canvas, pic *network.Picture) {
 		switch {
 		case l.Square:
 			p.drawElbows()
-		case pic.Box:
+		case pic.UsesBoxDrawing:
 			p.drawSlopes()
 		default:
 			p.drawBraille()

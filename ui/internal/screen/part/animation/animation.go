@@ -119,7 +119,7 @@ func (a *Animator) Start(before Snapshot, r *runview.Run, inNetwork bool) tea.Cm
 			}
 		}
 		a.host.Redraw()
-		if len(an.Ways)+len(an.Parcels) > 0 {
+		if len(an.Arrows)+len(an.Messages) > 0 {
 			return a.startPhase()
 		}
 	}
@@ -134,7 +134,7 @@ func (a *Animator) Draw(draw func(arrived bool)) {
 		draw(true)
 		return
 	}
-	an.Again()
+	an.ResetPositions()
 	an.patches = an.patches[:0]
 	view := an.run.View
 	if !an.Arrived {
@@ -152,9 +152,9 @@ func (a *Animator) startArrival() tea.Cmd {
 	an.Arrived, a.current = true, an
 	a.host.Redraw()
 	if an.run.View.Speed > maxMessageSpeed {
-		an.Ways, an.Parcels = nil, nil
+		an.Arrows, an.Messages = nil, nil
 	}
-	if len(an.Ways)+len(an.Parcels)+len(an.Walls)+len(an.Hit) == 0 {
+	if len(an.Arrows)+len(an.Messages)+len(an.Walls)+len(an.Flashes) == 0 {
 		a.current = nil
 		return nil
 	}
@@ -209,11 +209,11 @@ func (an *animation) phaseDuration() time.Duration {
 		return glideTime
 	}
 	if an.Arrived {
-		return max(ifAny(boundTime, len(an.Walls))+ifAny(replyTime, len(an.Ways)+len(an.Parcels)), ifAny(flashTime, len(an.Hit)))
+		return max(ifAny(boundTime, len(an.Walls))+ifAny(replyTime, len(an.Arrows)+len(an.Messages)), ifAny(flashTime, len(an.Flashes)))
 	}
-	longest := ifAny(travelTime, len(an.Ways))
-	for i := range an.Parcels {
-		longest = max(longest, deliveryDuration(&an.Parcels[i]))
+	longest := ifAny(travelTime, len(an.Arrows))
+	for i := range an.Messages {
+		longest = max(longest, deliveryDuration(&an.Messages[i]))
 	}
 	return longest
 }
@@ -222,7 +222,7 @@ func (an *animation) phaseDuration() time.Duration {
 func ifAny(d time.Duration, n int) time.Duration { return d * time.Duration(min(1, n)) }
 
 // deliveryDuration returns how long a message travels and then rests at its destination.
-func deliveryDuration(p *pane.Parcel) time.Duration {
+func deliveryDuration(p *pane.MessagePath) time.Duration {
 	switch {
 	case p.Lost:
 		return refuseTime

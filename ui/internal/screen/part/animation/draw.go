@@ -24,22 +24,22 @@ func (an *animation) drawAt(elapsed time.Duration) {
 	for i := range an.Walls {
 		an.drawBound(&an.Walls[i], fractionOf(elapsed, boundTime))
 	}
-	for i := range an.Parcels { // hide each message's resting place while it travels
-		an.patches = an.canvas.Save(an.patches, an.Parcels[i].Label)
-		an.canvas.Blank(an.Parcels[i].Label)
+	for i := range an.Messages { // hide each message's resting place while it travels
+		an.patches = an.canvas.Save(an.patches, an.Messages[i].Label)
+		an.canvas.Blank(an.Messages[i].Label)
 	}
 	if elapsed >= delay {
 		progress := fractionOf(elapsed-delay, duration)
-		for _, w := range an.Ways {
+		for _, w := range an.Arrows {
 			an.drawMarkerOnLine(w, progress)
 		}
-		for i := range an.Parcels {
-			an.drawMessage(&an.Parcels[i], progress)
+		for i := range an.Messages {
+			an.drawMessage(&an.Messages[i], progress)
 		}
 	}
 	if elapsed < flashTime {
-		for i := range an.Hit {
-			an.flashFrame(&an.Hit[i])
+		for i := range an.Flashes {
+			an.flashFrame(&an.Flashes[i])
 		}
 	}
 }
@@ -69,7 +69,7 @@ func (an *animation) patchText(at pane.Spot, text string, style canvas.Style) {
 
 // drawMarkerOnLine inverts three cells of a message's line, so that text on it stays readable. A
 // plain stretch of line in the middle becomes a dot.
-func (an *animation) drawMarkerOnLine(w pane.Way, progress float64) {
+func (an *animation) drawMarkerOnLine(w pane.ArrowPath, progress float64) {
 	middle := w.From + int(math.Round(progress*float64(w.To-w.From)))
 	for x := max(middle-1, min(w.From, w.To)); x <= min(middle+1, max(w.From, w.To)); x++ {
 		text, _ := an.canvas.Cell(x, w.Y)
@@ -79,19 +79,19 @@ func (an *animation) drawMarkerOnLine(w pane.Way, progress float64) {
 				text = "●"
 			}
 		}
-		an.patchCell(x, w.Y, text, emphasis.Subject(canvas.Plain))
+		an.patchCell(x, w.Y, text, emphasis.Fill(canvas.Plain))
 	}
 }
 
 // drawMessage draws a message on its path and, once it has arrived, the comparison beside it.
-func (an *animation) drawMessage(p *pane.Parcel, progress float64) {
-	text, style := p.Text, emphasis.Subject(canvas.Plain)
+func (an *animation) drawMessage(p *pane.MessagePath, progress float64) {
+	text, style := p.Text, emphasis.Fill(canvas.Plain)
 	if p.Lost {
 		text, style = "✗ "+text, canvas.Danger.Bold()
 	}
 	an.patchText(p.At(progress), text, style)
 	if progress == 1 {
-		an.patchText(p.Reads, p.Beside, canvas.Plain.Bold())
+		an.patchText(p.RefusalAt, p.Refusal, canvas.Plain.Bold())
 	}
 }
 
@@ -101,7 +101,7 @@ func (an *animation) drawBound(w *pane.Wall, progress float64) {
 	at := w.X + int(progress*float64(w.W-1))
 	for y := w.Y; y < w.Y+w.H; y++ {
 		for x := at; x < w.X+w.W; x++ {
-			if an.canvas.Is(x, y, w.Ground) || an.canvas.Is(x, y, w.Glyph) {
+			if an.canvas.HasGlyphAt(x, y, w.Ground) || an.canvas.HasGlyphAt(x, y, w.Glyph) {
 				an.patchCell(x, y, " ", canvas.Plain)
 			}
 		}
@@ -110,7 +110,7 @@ func (an *animation) drawBound(w *pane.Wall, progress float64) {
 }
 
 // flashFrame inverts the frame of a machine that a fault has hit.
-func (an *animation) flashFrame(h *pane.Hit) {
+func (an *animation) flashFrame(h *pane.Flash) {
 	for y := h.Y; y < h.Y+h.H; y++ {
 		for x := h.X; x < h.X+h.W; x++ {
 			if y == h.Y || y == h.Y+h.H-1 || x == h.X || x == h.X+h.W-1 {

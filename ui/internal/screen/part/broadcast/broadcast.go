@@ -269,17 +269,17 @@ func (l *Lecture) showVotesOnAnswered(r *runview.Run) {
 
 // describePosition returns an event with the presenter's step, and the answer and public votes of each question.
 func (l *Lecture) describePosition(r *runview.Run) live.Event {
-	event := live.Event{Labels: r.Time.Cursor().World.System().Labels()}
+	event := live.Event{Labels: r.Timeline.Cursor().World.System().Labels()}
 	event.At, event.End, event.Visit = l.feed.Position(r.History)
 
 	for _, q := range l.feed.Questions() {
-		event.Told = append(event.Told, l.describeResult(r, q))
+		event.Results = append(event.Results, l.describeResult(r, q))
 	}
 	return event
 }
 
-func (l *Lecture) describeResult(r *runview.Run, q *script.Entry) live.Told {
-	return live.Told{Answer: r.Lesson.Answers[q], Counts: l.counts[q], Poll: l.polls[q]}
+func (l *Lecture) describeResult(r *runview.Run, q *script.Entry) live.QuestionResult {
+	return live.QuestionResult{Answer: r.Lesson.Answers[q], Counts: l.counts[q], Poll: l.polls[q]}
 }
 
 // updatePoll opens a poll on the open question and returns its number. If there is no

@@ -84,7 +84,7 @@ type prediction struct {
 
 // trackPrediction notes an open prediction. It returns the one that the step to the cursor has answered, or nil.
 func (l *Lecture) trackPrediction(r *runview.Run) *audienceCard {
-	latest, cursor := l.predicted, r.Time.Cursor()
+	latest, cursor := l.predicted, r.Timeline.Cursor()
 	if q := r.Lesson.Question(); q != nil && isPrediction(r, q) {
 		l.predicted = prediction{q, cursor}
 	}

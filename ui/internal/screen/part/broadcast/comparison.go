@@ -29,7 +29,7 @@ func (l *Lecture) describePairing(r *runview.Run, p *runview.Pairing) *live.Besi
 			l.ShowVotes(q)
 			b.Question = q.String()
 		}
-		b.Told = l.describeResult(r, q)
+		b.Result = l.describeResult(r, q)
 	}
 	return b
 }

@@ -58,7 +58,7 @@ func (v *invitation) Draw(_ overlay.Host, c *canvas.Canvas) {
 	text := widget.WrapParagraphs(paragraphs, textW)
 	rows := max(codeH, len(text))
 	inside, _ := widget.CenterBox(c, "follow on your own screen", codeW+5+textW, 2+rows)
-	background := c.Theme().Ground()
+	background := c.Theme().Background()
 	v.drawCode(inside, scale, int(background.R)+int(background.G)+int(background.B) < 3*128)
 	w, _ = inside.Size()
 	widget.DrawLines(inside.In(canvas.Rect{X: codeW + 1, W: w - codeW - 1, H: rows}), max(0, (codeH-len(text))/2), text)

@@ -21,7 +21,7 @@ func (c *Comparison) mirrorOnAdapted(p *timeline.Point) timeline.Beat {
 	}
 
 	beat = timeline.Beat{Left: p, First: c.second.Pairs.At(p).First}
-	beat.Right, _ = c.second.Place(p)
+	beat.Right, _ = c.second.LocateInMoments(p)
 	if beat.Right == nil {
 		c.adapted.Jump(c.mirrorOnAdapted(p.Parent).Right)
 		err := c.repeatStep(p)

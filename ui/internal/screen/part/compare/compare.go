@@ -37,8 +37,8 @@ type Host interface {
 // Comparison is two runs side by side.
 type Comparison struct {
 	host   Host
-	second *session.Second
-	view   pane.Beside
+	second *session.SecondRun
+	view   pane.Comparison
 	viewAt *timeline.Point // the first run's point that view was computed for
 
 	adapted  *timeline.Timeline                // the second run's, if FinishRequests has given it steps; else nil
@@ -60,7 +60,7 @@ type Comparison struct {
 var _ runview.KeyedMode = (*Comparison)(nil)
 
 // New returns a comparison of the host's run with a second one.
-func New(host Host, second *session.Second) *Comparison {
+func New(host Host, second *session.SecondRun) *Comparison {
 	c := &Comparison{host: host, second: second, dismissed: map[*script.Entry]bool{}, mirrored: map[*timeline.Point]timeline.Beat{}}
 	c.view.Title = [2]string{host.Run().View.Title, second.Title}
 	return c
@@ -68,17 +68,17 @@ func New(host Host, second *session.Second) *Comparison {
 
 // NewIndistinguishable returns a comparison, in fog, of the current state with one that a node
 // cannot tell from it. The description says how the two differ.
-func NewIndistinguishable(host Host, second *session.Second, node engine.NodeID, description string) *Comparison {
+func NewIndistinguishable(host Host, second *session.SecondRun, node engine.NodeID, description string) *Comparison {
 	c := New(host, second)
-	c.inFog, c.validAt = true, host.Run().Time.Cursor()
-	c.view.Title[0], c.view.Node, c.view.Says = "this state", node, description
+	c.inFog, c.validAt = true, host.Run().Timeline.Cursor()
+	c.view.Title[0], c.view.Node, c.view.TwinResult = "this state", node, description
 	return c
 }
 
 // NewPinned returns a presenter's comparison, which applies only to the current point.
 func NewPinned(host Host, p *runview.Pairing) *Comparison {
 	c := New(host, p.Second)
-	c.pinned, c.pinnedAt = p, host.Run().Time.Cursor()
+	c.pinned, c.pinnedAt = p, host.Run().Timeline.Cursor()
 	return c
 }
 
@@ -91,7 +91,7 @@ func (c *Comparison) Pairing() *runview.Pairing {
 	v := &c.view
 	p := &runview.Pairing{Second: c.second, Right: v.View[1].Point, Moment: v.Moment, Moments: v.Moments, Question: v.Question}
 	if p.Question == nil {
-		p.Contrast = v.Asks
+		p.Contrast = v.Contrast
 	}
 	return p
 }
@@ -105,7 +105,7 @@ func (c *Comparison) IsInSecondPicture(x, y int) bool { return c.secondPicture.C
 // IsStale reports whether the first run has left the only point that the comparison applies to.
 func (c *Comparison) IsStale() bool {
 	at := cmp.Or(c.validAt, c.pinnedAt)
-	return at != nil && at != c.host.Run().Time.Cursor()
+	return at != nil && at != c.host.Run().Timeline.Cursor()
 }
 
 // Keys returns the keys that act differently in a comparison.

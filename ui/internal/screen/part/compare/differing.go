@@ -32,7 +32,7 @@ func listDiffering(d *timeline.Difference, worlds [2]*engine.World) (rows []diff
 		row := differingRow{label: "⇒", style: canvas.Plain.Bold()}
 		for i, ops := range d.Ops {
 			if k < len(ops) && ops[k].Outcome != engine.Pending {
-				row.texts[i] = narrate.Outcome(protocols[i], outlook.AsOnCard(worlds[i], ops[k]))
+				row.texts[i] = narrate.Outcome(protocols[i], outlook.WithCardResponse(worlds[i], ops[k]))
 			}
 		}
 		if row.texts != [2]string{} {
@@ -48,7 +48,7 @@ func listDiffering(d *timeline.Difference, worlds [2]*engine.World) (rows []diff
 		for _, f := range n.Fields {
 			row := differingRow{label: label, style: canvas.Fresh.Bold()}
 			for i, p := range protocols {
-				row.texts[i] = p.FieldName(f.ID) + ": " + p.Named(narrate.Empty(f.Text[i]))
+				row.texts[i] = p.FieldName(f.ID) + ": " + p.Named(narrate.DashIfEmpty(f.Text[i]))
 			}
 			rows, label = append(rows, row), ""
 		}
@@ -57,7 +57,7 @@ func listDiffering(d *timeline.Difference, worlds [2]*engine.World) (rows []diff
 		row := differingRow{label: "▶", style: canvas.Plain}
 		for i, messages := range d.Flight {
 			if k < len(messages) {
-				row.texts[i] = narrate.OnScreenIn(worlds[i], narrate.Message(protocols[i], messages[k]))
+				row.texts[i] = narrate.WithDisplayNamesIn(worlds[i], narrate.Message(protocols[i], messages[k]))
 			}
 		}
 		rows = append(rows, row)

@@ -25,25 +25,25 @@ func (c *Comparison) updateView() {
 	r := c.host.Run()
 	r.Refresh()
 	if c.viewAt != r.View.Point {
-		c.viewAt, c.view.Over = r.View.Point, 0
+		c.viewAt, c.view.ExtraSteps = r.View.Point, 0
 		c.showBeat(c.second.Pairs.At(r.View.Point))
 	}
 	v, left, right := &c.view, &c.view.View[0], &c.view.View[1]
-	apart := left.Apart
+	apart := left.Diff
 	*left = r.View
-	left.Apart, right.Node, right.Covered = apart, left.Node, left.Covered
+	left.Diff, right.Node, right.Covered = apart, left.Node, left.Covered
 	right.Script = c.second.Narration(right.Point, r.Lesson.Answers)
-	v.Fog, v.Question, v.Asking = c.inFog, c.currentQuestion(), 0
+	v.IsLocalView, v.Question, v.QuestionSide = c.inFog, c.currentQuestion(), 0
 	if v.Question != nil && v.Question == r.Lesson.GuestQuestion() {
-		v.Asking = 1
+		v.QuestionSide = 1
 	}
 	for i := range v.View {
 		side := &v.View[i]
-		side.Quiet, side.Far, side.Running, side.Moment, side.About = true, true, false, nil, nil
+		side.HidesMessages, side.IsProjected, side.Running, side.Moment, side.Highlight = true, true, false, nil, nil
 		// An open question hides what would answer it, also in a run that takes the same steps.
-		side.Held = r.Lesson.HasOpenQuestion() && v.Question != nil && (i == v.Asking || v.Moments == 0)
-		if v.Question == nil && v.Asks.Question != "" {
-			side.About = &v.Asks.Answers[i].Gist
+		side.HidesOutcome = r.Lesson.HasOpenQuestion() && v.Question != nil && (i == v.QuestionSide || v.Moments == 0)
+		if v.Question == nil && v.Contrast.Question != "" {
+			side.Highlight = &v.Contrast.Answers[i].Gist
 		}
 	}
 }
@@ -72,41 +72,41 @@ func (c *Comparison) showBeat(beat *timeline.Beat) {
 	v := &c.host.Run().View
 	beat = c.placeSecond(*beat)
 	p := beat.Right
-	c.view.Ready, c.view.Beat = c.second.Ready(v.Point, p), *beat
+	c.view.WaitingChoices, c.view.Beat = c.second.WaitingChoices(v.Point, p), *beat
 	left, right := &c.view.View[0], &c.view.View[1]
-	cache, still := right.Cache, right.Still
+	cache, still := right.Cache, right.ScrollState
 	if cache == nil {
-		cache, still = &pane.Cache{}, &pane.Still{}
+		cache, still = &pane.Cache{}, &pane.ScrollState{}
 	}
-	steps := c.second.Run
+	steps := c.second.Points
 	if steps == nil { // it takes the same steps as the first
-		steps = v.Pictured()
+		steps = v.MeasuredLine()
 	}
 	steps = steps[:min(len(steps), maxMeasuredSteps)]
 	*right = pane.View{Title: c.view.Title[1], World: p.State(), Point: p, Order: v.Order, Keys: v.Keys,
-		Cache: cache, Still: still, Speed: v.Speed, Line: steps}
-	if !beat.Still || c.view.Over > 0 {
+		Cache: cache, ScrollState: still, Speed: v.Speed, Line: steps}
+	if !beat.Still || c.view.ExtraSteps > 0 {
 		right.Step = p.Explain()
 		if right.Step != nil {
 			right.Before = right.Step.From
 		}
 	}
 	var diff timeline.Difference
-	isSame := beat.First == nil && c.view.Moments == 0 && c.pinned == nil && c.view.Over == 0
+	isSame := beat.First == nil && c.view.Moments == 0 && c.pinned == nil && c.view.ExtraSteps == 0
 	if !isSame { // comparing two states takes long late in a run
 		diff = timeline.Differ(v.Point, p)
 	}
-	left.Apart, right.Apart = &pane.Apart{Difference: diff}, &pane.Apart{Difference: diff, Side: 1}
+	left.Diff, right.Diff = &pane.Diff{Difference: diff}, &pane.Diff{Difference: diff, Side: 1}
 	if c.view.Moments == 0 && !diff.None() { // the same machines, so their values can be compared
-		left.Apart.Beside, right.Apart.Beside = p.State(), v.World
+		left.Diff.Other, right.Diff.Other = p.State(), v.World
 	}
 	switch {
 	case c.pinned != nil:
-		c.view.Asks, c.view.Ready = c.pinned.Contrast, [2]string{}
+		c.view.Contrast, c.view.WaitingChoices = c.pinned.Contrast, [2]string{}
 	case (c.view.Moments == 0 && !isSame) || (c.isAtMoment() && !c.currentPause().narrating):
-		c.view.Asks = c.contrast(p)
+		c.view.Contrast = c.contrast(p)
 	default:
-		c.view.Asks = narrate.Comparison{}
+		c.view.Contrast = narrate.Comparison{}
 	}
 }
 
@@ -116,7 +116,7 @@ func (c *Comparison) contrast(p *timeline.Point) narrate.Comparison {
 		c.updateView()
 	}
 	first := &c.host.Run().View
-	return c.second.Compare(first.Point, p, [2]func(string) string{first.Call, c.view.View[1].Call})
+	return c.second.Compare(first.Point, p, [2]func(string) string{first.NameValue, c.view.View[1].NameValue})
 }
 
 // ArrangePresenter gives all rows to the two runs.
@@ -148,8 +148,8 @@ func (c *Comparison) ArrangePanes(f *runview.Frame) {
 func (c *Comparison) DrawPanes(f *runview.Frame) {
 	c.updateView()
 	l, v := f.Layout, f.View
-	f.DrawPane(l.Choices, pane.NextTitle(v)+" in this run", v.Focus == pane.OnNext, pane.Next)
-	f.DrawPane(l.Timeline, "Timeline", v.Focus == pane.OnTimeline, pane.Timeline)
+	f.DrawPane(l.Choices, pane.NextTitle(v)+" in this run", v.Focus == pane.OnNext, pane.DrawNextSteps)
+	f.DrawPane(l.Timeline, "Timeline", v.Focus == pane.OnTimeline, pane.DrawTimeline)
 	c.drawRuns(f)
 }
 
@@ -189,9 +189,9 @@ func (c *Comparison) drawAllDifferences(f *runview.Frame, r canvas.Rect) {
 	overflows := func() bool { return pane.DifferencesHeight(&c.view, r.W-padding) > r.H }
 
 	if c.host.IsPresenting() || overflows() {
-		pane.StageDifferences(f.Padded(r), &c.view) // puts the diverging step last
+		pane.DrawProjectorDifferences(f.Padded(r), &c.view) // puts the diverging step last
 	} else {
-		pane.Differences(f.Padded(r), &c.view)
+		pane.DrawDifferences(f.Padded(r), &c.view)
 	}
 }
 
@@ -213,7 +213,7 @@ func (c *Comparison) drawRunsAtCursor(f *runview.Frame, r canvas.Rect, kind pict
 // in window coordinates.
 func (c *Comparison) drawStepText(f *runview.Frame, r canvas.Rect, kind pictureKind) (titles, pictures [2]canvas.Rect) {
 	view := c.viewFor(f, kind)
-	clickable := f.Canvas.In(r).Aim(runview.NarrationTarget{})
+	clickable := f.Canvas.In(r).WithTarget(runview.NarrationTarget{})
 	titles, pictures = view.DrawText(clickable, fitsSideBySide(kind, r))
 
 	for i := range pictures { // DrawText counts rows from the top of r
@@ -244,14 +244,14 @@ func (c *Comparison) drawPictures(f *runview.Frame, kind pictureKind, titles, pi
 // matchGridScales gives the state grids of both runs the same scale. area is the space for one grid.
 func (c *Comparison) matchGridScales(area canvas.Rect) {
 	const padding = 2
-	pane.Alike(&c.view.View, area.W-padding, area.H)
+	pane.MatchRulers(&c.view.View, area.W-padding, area.H)
 }
 
 // drawDifferenceLists lists the parts of the state that differ between the runs, with each run's values in its own
 // area. Both lists are drawn at once, so that their rows line up.
 func (c *Comparison) drawDifferenceLists(f *runview.Frame, areas [2]canvas.Rect) {
 	first, second := &c.view.View[0], &c.view.View[1]
-	rows := listDiffering(&first.Apart.Difference, [2]*engine.World{first.World, second.World})
+	rows := listDiffering(&first.Diff.Difference, [2]*engine.World{first.World, second.World})
 
 	sides := [2]*canvas.Canvas{f.Padded(areas[0]), f.Padded(areas[1])}
 	zoomKey := f.Expand("{zoom}") // offered if not all rows fit
@@ -260,7 +260,7 @@ func (c *Comparison) drawDifferenceLists(f *runview.Frame, areas [2]canvas.Rect)
 
 // viewFor returns a copy of the comparison's view that reserves enough rows for the given kind of picture. For
 // histories, it also orders the two runs and removes redundant text.
-func (c *Comparison) viewFor(f *runview.Frame, kind pictureKind) pane.Beside {
+func (c *Comparison) viewFor(f *runview.Frame, kind pictureKind) pane.Comparison {
 	view := c.view
 	switch kind {
 	case differences:
@@ -268,14 +268,14 @@ func (c *Comparison) viewFor(f *runview.Frame, kind pictureKind) pane.Beside {
 
 	case histories:
 		// The run with fewer disabled rules and risky settings goes on the left.
-		view.Mirrored = countFlaws(f.Run.Time.Start().World) > countFlaws(c.secondStart())
+		view.Mirrored = countFlaws(f.Run.Timeline.Start().World) > countFlaws(c.secondStart())
 
 		const verdictRows = 2
 		view.PictureRows = layout.MinHistoryRows + verdictRows
 
 		if c.historiesShowDifference(f) {
 			var noQuestion narrate.Comparison
-			view.Asks = noQuestion // a question such as "Is pear decided?" would repeat the histories' verdicts
+			view.Contrast = noQuestion // a question such as "Is pear decided?" would repeat the histories' verdicts
 		}
 	}
 	return view
@@ -355,10 +355,10 @@ func (c *Comparison) HasHistories() bool {
 }
 
 func (c *Comparison) secondStart() *engine.World {
-	if c.second.Run != nil {
-		return c.second.Run[0].State()
+	if c.second.Points != nil {
+		return c.second.Points[0].State()
 	}
-	return c.second.Pairs.At(c.host.Run().Time.Start()).Right.State()
+	return c.second.Pairs.At(c.host.Run().Timeline.Start()).Right.State()
 }
 
 // countFlaws returns the number of rules that are off in a start state, and of its settings that are a risk.
@@ -394,10 +394,10 @@ func (c *Comparison) historyView(f *runview.Frame, i int) history.View {
 	}
 
 	view := f.Run.HistoryView(&c.view.View[i], name)
-	view.Asks = c.view.Question != nil
+	view.HasOpenQuestion = c.view.Question != nil
 	view.Independent = c.endings != nil
 	if c.view.Beat.First != nil || c.view.Moments > 0 {
-		view.Beside = f.Run.HistoryView(&c.view.View[1-i], f.History).At
+		view.Compared = f.Run.HistoryView(&c.view.View[1-i], f.History).At
 	}
 	return view
 }
@@ -413,7 +413,7 @@ const minRingHeight = 11
 func (c *Comparison) drawRun(f *runview.Frame, i int, kind pictureKind, title, picture canvas.Rect) {
 	v, rule := c.view.View[i], f.Canvas.In(title)
 	if c.inFog {
-		v.Fog = &pane.Fog{Node: v.Node}
+		v.LocalView = &pane.LocalView{Node: v.Node}
 	}
 	if c.inFog || c.host.IsPresenting() { // a mark on the next step would look like a difference
 		v.Rows = nil
@@ -426,13 +426,13 @@ func (c *Comparison) drawRun(f *runview.Frame, i int, kind pictureKind, title, p
 
 	// A title is shortened rather than hide that a rule is off, which the protocol itself would be blamed for.
 	room := title.W - 2
-	if kind == networks && !strings.Contains(name, narrate.Alterations(v.World.System())) {
+	if kind == networks && !strings.Contains(name, narrate.DescribeAlterations(v.World.System())) {
 		room -= len(" 10 rules off ") + 3
 	}
 	end := rule.TextMax(1, 0, room, " "+name+" ", canvas.Plain.Bold())
 	switch kind {
 	case stateGrids:
-		pane.Cluster(f.Padded(picture), &v)
+		pane.DrawGrid(f.Padded(picture), &v)
 	case histories:
 		f.Run.DrawHistory(f.Canvas.In(picture), c.historyView(f, i), "")
 	}
@@ -440,7 +440,7 @@ func (c *Comparison) drawRun(f *runview.Frame, i int, kind pictureKind, title, p
 		return
 	}
 	net, view := c.networkOf(i), f.Run.NetworkView(&v)
-	view.FreshOnly = v.Rings() && picture.H < minRingHeight && v.Rows == nil && view.Time == nil
+	view.FreshOnly = v.HasRing() && picture.H < minRingHeight && v.Rows == nil && view.Time == nil
 	terminal.Draw(f.Canvas.In(picture), terminal.Layout(f.Canvas, net, *view, picture.W, picture.H))
 	runview.DrawCondition(rule.In(canvas.Rect{X: end, W: title.W - end, H: 1}), net.Status(view))
 }
@@ -448,9 +448,9 @@ func (c *Comparison) drawRun(f *runview.Frame, i int, kind pictureKind, title, p
 // fitTitle returns the title of run i. If that is wider than w, the run is named after its settings.
 func (c *Comparison) fitTitle(i, w int) string {
 	view := c.view
-	if textwidth.Cells(view.SideTitle(i)) > w && (c.second.Run == nil || c.adapted != nil) && c.validAt == nil {
-		view.Title = [2]string{cmp.Or(narrate.Alterations(view.View[0].World.System()), view.Title[0]),
-			cmp.Or(c.second.Words, view.Title[1])}
+	if textwidth.Cells(view.SideTitle(i)) > w && (c.second.Points == nil || c.adapted != nil) && c.validAt == nil {
+		view.Title = [2]string{cmp.Or(narrate.DescribeAlterations(view.View[0].World.System()), view.Title[0]),
+			cmp.Or(c.second.Selector, view.Title[1])}
 	}
 	return view.SideTitle(i)
 }

@@ -27,13 +27,13 @@ type endingPair struct {
 
 // NewEndings returns the contrast of two endings, given in order. The host's cursor is at the end of one, and other is
 // the other one. The contrast applies only to that point.
-func NewEndings(host Host, other *session.Second, endings [2]Ending) *Comparison {
+func NewEndings(host Host, other *session.SecondRun, endings [2]Ending) *Comparison {
 	own := 0
-	if endings[1].Last == host.Run().Time.Cursor().ID() {
+	if endings[1].Last == host.Run().Timeline.Cursor().ID() {
 		own = 1
 	}
 
-	c := NewPinned(host, &runview.Pairing{Second: other, Right: other.Run[len(other.Run)-1]})
+	c := NewPinned(host, &runview.Pairing{Second: other, Right: other.Points[len(other.Points)-1]})
 	c.endings = &endingPair{runs: [2]Ending{endings[own], endings[1-own]}, isMirrored: own == 1}
 	c.endings.history = history.NameForEndings([2]*timeline.Point{c.pinnedAt, c.pinned.Right})
 	c.view.Title = [2]string{endings[own].Title, endings[1-own].Title}

@@ -47,7 +47,7 @@ func (c *Comparison) Exhibit(f *runview.Frame) *exhibit.Exhibit {
 }
 
 // searchResult returns the model checker's report if it has found the second run, and otherwise "".
-func (c *Comparison) searchResult() string { return c.view.Says }
+func (c *Comparison) searchResult() string { return c.view.TwinResult }
 
 // panelCaption returns the text below the exported picture of run i. It is the run's answer to the question
 // that contrasts the two runs. Without such a question, it describes the step that led to the given point.
@@ -74,9 +74,9 @@ func (c *Comparison) describeRun(f *runview.Frame, i int, kind pictureKind) exhi
 
 	// An export is drawn at another size, so it must not share the screen's caches.
 	v.Cache = &pane.Cache{}
-	v.Still = &pane.Still{}
+	v.ScrollState = &pane.ScrollState{}
 	if c.inFog {
-		v.Fog = &pane.Fog{Node: v.Node}
+		v.LocalView = &pane.LocalView{Node: v.Node}
 	}
 
 	switch kind {
@@ -85,8 +85,8 @@ func (c *Comparison) describeRun(f *runview.Frame, i int, kind pictureKind) exhi
 	case stateGrids:
 		// IsGrid lets an export redraw the grid from the full state. That would expose anything hidden by a node's
 		// local view, or held back for an open question.
-		hidesNothing := !c.inFog && !v.Held
-		return exhibit.Panel{At: v.Point, IsGrid: hidesNothing, Draw: func(on *canvas.Canvas) { pane.Cluster(on, &v) }}
+		hidesNothing := !c.inFog && !v.HidesOutcome
+		return exhibit.Panel{At: v.Point, IsGrid: hidesNothing, Draw: func(on *canvas.Canvas) { pane.DrawGrid(on, &v) }}
 	}
 	return exhibit.OfNetwork(v.Point, c.networkOf(i), *f.Run.NetworkView(&v))
 }

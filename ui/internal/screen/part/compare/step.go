@@ -36,7 +36,7 @@ type pause struct {
 
 // currentPause returns the pause at the first run's cursor.
 func (c *Comparison) currentPause() *pause {
-	if here := c.host.Run().Time.Cursor(); c.pause.at != here {
+	if here := c.host.Run().Timeline.Cursor(); c.pause.at != here {
 		c.pause = pause{at: here}
 	}
 	return &c.pause
@@ -45,7 +45,7 @@ func (c *Comparison) currentPause() *pause {
 // locateSecond returns the second run's point and the index of the current moment, or nil and -1 if
 // the runs are not aligned at moments here.
 func (c *Comparison) locateSecond() (p *timeline.Point, moment int) {
-	p, moment = c.second.Place(c.host.Run().Time.Cursor())
+	p, moment = c.second.LocateInMoments(c.host.Run().Timeline.Cursor())
 	if moment < 0 {
 		return nil, -1
 	}
@@ -55,7 +55,7 @@ func (c *Comparison) locateSecond() (p *timeline.Point, moment int) {
 // isAtMoment reports whether both runs have arrived at a shared moment.
 func (c *Comparison) isAtMoment() bool {
 	p, moment := c.locateSecond()
-	return moment >= 0 && c.second.Moments[moment].At == [2]int{c.host.Run().Time.Cursor().Step, p.Step}
+	return moment >= 0 && c.second.Moments[moment].At == [2]int{c.host.Run().Timeline.Cursor().Step, p.Step}
 }
 
 // stepBoth makes a move in two aligned scripts. At the end of the first run it moves the second
@@ -75,7 +75,7 @@ func (c *Comparison) stepBoth(m move, stepFirst keymap.Handler) tea.Cmd {
 		c.viewAt = nil
 		return c.host.Notify("")
 	}
-	if !r.IsScriptNext() && r.Time.Next() == nil && !c.hasWhatIfStep() {
+	if !r.IsScriptNext() && r.Timeline.Next() == nil && !c.hasWhatIfStep() {
 		c.updateView()
 		if c.stepSecondAlone(by) || (m != nextClick && c.stepToOutcome(by)) {
 			return c.host.Notify("")
@@ -117,7 +117,7 @@ func (c *Comparison) moveForward(m move) (moved bool) {
 // takeStep moves each run that does not wait for the other by one step, and reports whether any moved.
 func (c *Comparison) takeStep() bool {
 	r, now := c.host.Run(), c.currentPause()
-	from := r.Time.Cursor()
+	from := r.Timeline.Cursor()
 	shown, moment := c.locateSecond()
 	switch {
 	case moment < 0:
@@ -125,14 +125,14 @@ func (c *Comparison) takeStep() bool {
 	case now.lag > 0:
 		now.lag--
 		return true
-	case from.Step+1 >= len(c.second.Mine):
+	case from.Step+1 >= len(c.second.FirstRun):
 		return false
 	}
 	c.seekFirst(from.Step + 1)
-	if place, _ := c.second.Place(r.Time.Cursor()); place != nil {
+	if place, _ := c.second.LocateInMoments(r.Timeline.Cursor()); place != nil {
 		c.currentPause().lag = max(0, place.Step-shown.Step-1)
 	}
-	return r.Time.Cursor() != from
+	return r.Timeline.Cursor() != from
 }
 
 // hasNarration reports whether either script has narration at its current point.
@@ -146,7 +146,7 @@ func (c *Comparison) hasNarration() bool {
 // moveBack returns to the previous moment or, for previousStep, undoes a step that only the second run
 // took. It reports whether it did.
 func (c *Comparison) moveBack(m move) bool {
-	here := c.host.Run().Time.Cursor()
+	here := c.host.Run().Timeline.Cursor()
 	shown, moment := c.locateSecond()
 	if moment < 0 || here.Parent == nil {
 		return false
@@ -154,7 +154,7 @@ func (c *Comparison) moveBack(m move) bool {
 	now := c.currentPause()
 	now.narrating = false
 	if m == previousStep {
-		before, _ := c.second.Place(here.Parent)
+		before, _ := c.second.LocateInMoments(here.Parent)
 		tookStepAlone := before != nil && shown.Step > before.Step+1
 		if tookStepAlone {
 			now.lag++
@@ -171,12 +171,12 @@ func (c *Comparison) moveBack(m move) bool {
 // seekFirst moves the first run to a step, playing its script as far as necessary.
 func (c *Comparison) seekFirst(step int) {
 	r := c.host.Run()
-	if step < len(r.Time.Line()) {
+	if step < len(r.Timeline.Line()) {
 		r.Seek(step)
 		return
 	}
-	for r.Time.Cursor().Step < step && r.NextUnrevealedMove() != nil {
-		if r.Time.Next() != nil {
+	for r.Timeline.Cursor().Step < step && r.NextUnrevealedMove() != nil {
+		if r.Timeline.Next() != nil {
 			r.Forward()
 		} else {
 			r.FollowScript()
@@ -187,14 +187,14 @@ func (c *Comparison) seekFirst(step int) {
 // stepSecondAlone moves within the part of the second run that is longer than the first, and
 // reports whether it could.
 func (c *Comparison) stepSecondAlone(by int) bool {
-	point, steps := c.host.Run().View.Point, c.second.Run
+	point, steps := c.host.Run().View.Point, c.second.Points
 	beat := *c.second.Pairs.At(point)
-	from, beyond := slices.Index(steps, beat.Right), c.view.Over+by
+	from, beyond := slices.Index(steps, beat.Right), c.view.ExtraSteps+by
 	_, moment := c.locateSecond()
 	if steps == nil || c.adapted != nil || moment >= 0 || c.viewAt != point || beyond < 0 || from+beyond >= len(steps) {
 		return false
 	}
-	c.view.Over, beat.Right = beyond, steps[from+beyond]
+	c.view.ExtraSteps, beat.Right = beyond, steps[from+beyond]
 	c.showBeat(&beat)
 	return true
 }
@@ -206,7 +206,7 @@ func (c *Comparison) endsWithPendingRequest() bool {
 	first := c.host.Run()
 	secondState := c.view.Beat.Right.State()
 
-	hasOwnSteps := c.second.Run != nil && c.adapted == nil
+	hasOwnSteps := c.second.Points != nil && c.adapted == nil
 	isFromModelChecker := c.validAt != nil
 	isFromPresenter := c.pinned != nil
 	if hasOwnSteps || isFromModelChecker || isFromPresenter {
@@ -216,7 +216,7 @@ func (c *Comparison) endsWithPendingRequest() bool {
 		return false
 	}
 
-	hasNextStep := first.Running || first.IsScriptNext() || first.Time.Next() != nil || c.hasWhatIfStep()
+	hasNextStep := first.Running || first.IsScriptNext() || first.Timeline.Next() != nil || c.hasWhatIfStep()
 	if hasNextStep {
 		return false
 	}
@@ -241,7 +241,7 @@ func (c *Comparison) hasReachedOutcome() bool {
 	// The page opens by itself, unless it would hide the script's notes or cover only the beginning of a long run.
 	r := c.host.Run()
 	hasNotes := slices.ContainsFunc(r.Script.Entries, func(e script.Entry) bool { return e.Kind == script.Narrate })
-	coversWholeRun := r.Time.Cursor().Step <= whatif.MaxRequestSteps
+	coversWholeRun := r.Timeline.Cursor().Step <= whatif.MaxRequestSteps
 	return !hasNotes && coversWholeRun
 }
 
@@ -257,8 +257,8 @@ func (c *Comparison) stepToOutcome(by int) bool {
 func (c *Comparison) currentOutcome() *Outcome {
 	r, now := c.host.Run(), c.currentPause()
 	if now.outcome == nil {
-		start := c.second.Pairs.At(r.Time.Start()).Right
-		now.outcome = NewOutcome(whatif.WithSettings(r.Sim, start, now.at, c.second.Words), now.at)
+		start := c.second.Pairs.At(r.Timeline.Start()).Right
+		now.outcome = NewOutcome(whatif.CompareWithSettings(r.Sim, start, now.at, c.second.Selector), now.at)
 	}
 	return now.outcome
 }

@@ -25,15 +25,15 @@ func (f *Follower) mirrorComparison() error {
 	if err != nil {
 		return err
 	}
-	p := &runview.Pairing{Second: second, Right: second.Run[len(second.Run)-1], Moment: b.Moment, Moments: b.Moments, Contrast: narrate.Comparison{Question: narrate.Clean(b.Contrast)}}
+	p := &runview.Pairing{Second: second, Right: second.Points[len(second.Points)-1], Moment: b.Moment, Moments: b.Moments, Contrast: narrate.Comparison{Question: narrate.Clean(b.Contrast)}}
 	for i := range p.Contrast.Answers {
 		p.Contrast.Answers[i].Word, p.Contrast.Answers[i].Why = narrate.Clean(b.Words[i]), narrate.Clean(b.Reasons[i])
 	}
 	if q, err := script.ParseEntry(b.Question); err == nil && q.Kind == script.Ask {
 		r.Lesson.AskGuestQuestion(&q)
-		r.View.Counts[&q] = b.Told.Counts
-		if b.Told.Answer > 0 {
-			r.Lesson.SettleQuestion(&q, cmp.Or(f.votes[b.Told.Poll].answer, b.Told.Answer))
+		r.View.Votes[&q] = b.Result.Counts
+		if b.Result.Answer > 0 {
+			r.Lesson.SettleQuestion(&q, cmp.Or(f.votes[b.Result.Poll].answer, b.Result.Answer))
 		}
 	}
 	for _, e := range r.Lesson.VisibleEntries() {

@@ -81,7 +81,7 @@ func (f *Follower) Receive(lines string, disconnected bool) {
 	if event.Run != "" {
 		f.mirror = nil
 	} else if f.mirror != nil && event.Text != "" {
-		f.isStale = f.isStale || f.mirror.History.ReadMore([]byte(event.Text)) != nil
+		f.isStale = f.isStale || f.mirror.History.AppendLines([]byte(event.Text)) != nil
 	}
 	if following && f.HasStarted() {
 		f.CatchUp()
@@ -98,7 +98,7 @@ func (f *Follower) showsMirror() bool {
 
 // InSync reports whether the screen shows the presenter's current step.
 func (f *Follower) InSync() bool {
-	return f.showsMirror() && !f.mirror.Free && f.mirror.Lesson.IsAttending(f.lecture.Visit)
+	return f.showsMirror() && !f.mirror.InSandbox && f.mirror.Lesson.IsAtPresenter(f.lecture.Visit)
 }
 
 // isOnOwnBranch reports whether the screen shows a step that the student has added to the mirror, which is the
@@ -108,7 +108,7 @@ func (f *Follower) isOnOwnBranch() bool {
 		return false
 	}
 
-	cursor := f.mirror.Time.Cursor()
+	cursor := f.mirror.Timeline.Cursor()
 	isAtStart := cursor.Parent == nil
 	return !isAtStart && !f.mirror.IsScripted(cursor)
 }
@@ -137,7 +137,7 @@ func (f *Follower) CatchUp() tea.Cmd {
 	}
 
 	r, lecture := f.mirror, &f.lecture
-	if r.Time.Cursor().World.System().Labels() != lecture.Labels {
+	if r.Timeline.Cursor().World.System().Labels() != lecture.Labels {
 		r.Relabel(lecture.Labels)
 	}
 	f.mirrorQuestions()
@@ -151,10 +151,10 @@ func (f *Follower) CatchUp() tea.Cmd {
 // applyPollResults copies the votes and the answers that the presenter has revealed to the student's run.
 func (f *Follower) applyPollResults() {
 	questions := f.mirror.Lesson.Questions()
-	results := f.lecture.Told
+	results := f.lecture.Results
 
 	for i := range min(len(results), len(questions)) {
-		f.mirror.View.Counts[questions[i]] = results[i].Counts
+		f.mirror.View.Votes[questions[i]] = results[i].Counts
 		if correct := f.lecture.Right[i]; correct != "" {
 			unmaskQuestion(questions[i], correct)
 		}
@@ -183,7 +183,7 @@ func (f *Follower) describeConclusion() string {
 // seekPresenter moves the mirror to the presenter's point. It opens the recording again if another
 // run is on the screen, or if the mirror is stale.
 func (f *Follower) seekPresenter() error {
-	if f.showsMirror() && !f.isStale && f.mirror.Lesson.Attend(f.lecture.Visit, f.lecture.End) == nil {
+	if f.showsMirror() && !f.isStale && f.mirror.Lesson.MoveToPresenter(f.lecture.Visit, f.lecture.End) == nil {
 		return nil
 	}
 
@@ -196,7 +196,7 @@ func (f *Follower) seekPresenter() error {
 	}
 	f.mirror, f.isStale = f.host.RunScreenRun(), false
 	f.mirror.Replay = true
-	return f.mirror.Lesson.Attend(f.lecture.Visit, f.lecture.End)
+	return f.mirror.Lesson.MoveToPresenter(f.lecture.Visit, f.lecture.End)
 }
 
 // unmaskQuestion fills in the right answer and the reasons from the revealed text of a question.
@@ -213,12 +213,12 @@ func (f *Follower) findOpenPoll() (poll int, ok bool) {
 	}
 	q := f.mirror.Lesson.Question()
 	if b := f.lecture.Beside; q != nil && q == f.mirror.Lesson.GuestQuestion() && b != nil {
-		return b.Told.Poll, true
+		return b.Result.Poll, true
 	}
 
 	i := slices.Index(f.mirror.Lesson.Questions(), q)
-	if i >= 0 && i < len(f.lecture.Told) {
-		poll = f.lecture.Told[i].Poll
+	if i >= 0 && i < len(f.lecture.Results) {
+		poll = f.lecture.Results[i].Poll
 	}
 	return poll, i >= 0
 }

@@ -30,7 +30,7 @@ func (s Situation) DelayOrRelease() Action {
 	// The cursor starts on a delayed message, unless the user has selected a step by hand. But right after a delay
 	// it starts on another message, so that repeating the keys does not take that delay back.
 	last := s.Run.LastIntervention()
-	hasJustDelayed := last.IsDelay() && last.Fault == s.Run.Time.Cursor()
+	hasJustDelayed := last.IsDelay() && last.Fault == s.Run.Timeline.Cursor()
 	isPreferred := func(c engine.Choice) bool { return s.Run.Delayed().Has(c) != hasJustDelayed }
 	if i := slices.IndexFunc(listed, isPreferred); i >= 0 && hasDelayed && !s.Run.Browsing {
 		picker.Cursor = i

@@ -32,7 +32,7 @@ func previewOffer(w *engine.World, delayed delay.Set, o Offer) string {
 	}
 	step, err := w.Foresee(o.choice())
 	if err != nil {
-		return narrate.Capital(narrate.Clean(err.Error())) + "."
+		return narrate.Capitalize(narrate.Clean(err.Error())) + "."
 	}
 	consequence, _ := narrate.Consequence(w, step.World(), step.Choice, string(delayed))
 	host, stakes := engine.HostID(step.Choice.From), outlook.FindStakes(w)

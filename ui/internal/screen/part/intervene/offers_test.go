@@ -56,20 +56,20 @@ func benchmarkPreviews(b *testing.B, w *engine.World) {
 
 func playForAnHour(b *testing.B, config string) *engine.World {
 	name, overrides, _ := strings.Cut(config, " ")
-	s, err := session.Play(name, overrides, 1, presets.Protocols())
+	s, err := session.OpenFreePlay(name, overrides, 1, presets.Protocols())
 	if err != nil {
 		b.Fatal(err)
 	}
 	s.Begin()
-	s.Lesson.Hushed = true
+	s.Lesson.MutesViolations = true
 	if name == "paxos" {
 		s.ToggleCrash("A1")
 		s.ToggleCrash("A2")
 	}
-	for s.Sim.Frame().Now < time.Hour || s.Time.Cursor().World.InFlight() < 2 {
+	for s.Sim.Frame().Now < time.Hour || s.Timeline.Cursor().World.InFlight() < 2 {
 		if result, on := s.Autoplay(); !on {
-			b.Fatalf("the run paused at step %d: %s", s.Time.Cursor().Step, result.Text)
+			b.Fatalf("the run paused at step %d: %s", s.Timeline.Cursor().Step, result.Text)
 		}
 	}
-	return s.Time.Cursor().World
+	return s.Timeline.Cursor().World
 }

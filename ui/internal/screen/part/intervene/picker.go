@@ -101,7 +101,7 @@ func newChoicePicker(question string, choices []engine.Choice) *Picker {
 
 // MarkNumbers shows the number keys of some messages in the network.
 func MarkNumbers(v *network.View, messages []engine.Choice) {
-	v.Press, v.IsPicking = messages, true
+	v.NumberedChoices, v.IsPicking = messages, true
 	v.UnmarkSteps() // the marks of the last step would compete with the numbers
 }
 

@@ -40,7 +40,7 @@ func (s Situation) pickClient(only session.Request) *Picker {
 		option := overlay.Option{Label: s.Run.NodeName(n.ID) + " " + call.Kind}
 		offer := Offer{Text: option.Label, Action: Request(only)}
 		if err := w.Legal(call); n.ID != only.Choice.From && err != nil {
-			option.Style, offer.Action = canvas.Muted, Refusal(narrate.Capital(narrate.Clean(err.Error()))+".")
+			option.Style, offer.Action = canvas.Muted, Refusal(narrate.Capitalize(narrate.Clean(err.Error()))+".")
 		} else if n.ID != only.Choice.From {
 			continue
 		}

@@ -28,7 +28,7 @@ func (p *Picker) DrawUnnumbered(window *canvas.Canvas, pic *network.Picture, top
 
 		window.Blank(area)
 		for i, option := range options {
-			c := window.In(area).Aim(overlay.RowTarget(option)).In(places[i])
+			c := window.In(area).WithTarget(overlay.RowTarget(option)).In(places[i])
 			x := c.Text(0, 0, overlay.OptionKey(option)+" ", canvas.Select.Bold())
 			c.Text(x, 0, narrate.Clean(p.Options[option].Label), canvas.Plain)
 		}

@@ -25,7 +25,7 @@ type algorithmState struct {
 
 	flipped     string // the switch that flipOutcome is about
 	flippedAt   *timeline.Point
-	flipOutcome session.Otherwise
+	flipOutcome session.Divergence
 }
 
 // ScriptedAlgorithm returns the argument of the line "show algorithm" that applies at the cursor, or "".
@@ -35,7 +35,7 @@ func (r *Run) ScriptedAlgorithm() string {
 
 // HidesReasons reports whether the reasons for v's step would give away an answer, or what the presenter has covered.
 func HidesReasons(v *pane.View) bool {
-	return v.Held || v.AsksLater || v.Question() != nil || v.Covered&pane.CoverSentence != 0
+	return v.HidesOutcome || v.AsksLater || v.Question() != nil || v.Covered&pane.CoverSentence != 0
 }
 
 // Listing returns the run's pseudocode.
@@ -59,7 +59,7 @@ func (r *Run) AlgorithmPage(v *pane.View, argument string) *algorithm.Page {
 
 	listing := a.listingOf(v.World.System())
 	if a.page == nil || a.step != step || a.excerpt != argument {
-		rules, _ := algorithm.CutShow(argument)
+		rules, _ := algorithm.ParseShowArgument(argument)
 		a.page = listing.Excerpt(rules).At(step)
 		if step != nil {
 			a.page.MarkBroken(searchplan.MissingRule(v.Point))
@@ -81,7 +81,7 @@ func (r *Run) AlgorithmLayout(v *pane.View, argument string, o algorithm.Options
 
 // SelectLine selects a stop of the algorithm in place of a next step. The zero Stop selects none.
 func (r *Run) SelectLine(stop algorithm.Stop) {
-	r.algorithm.selected, r.algorithm.selectedAt = stop, r.Time.Cursor()
+	r.algorithm.selected, r.algorithm.selectedAt = stop, r.Timeline.Cursor()
 	if r.Browsing {
 		r.ResetSelection()
 	}
@@ -90,15 +90,15 @@ func (r *Run) SelectLine(stop algorithm.Stop) {
 // SelectedLine returns the selected stop of the algorithm, or the zero Stop.
 func (r *Run) SelectedLine() algorithm.Stop {
 	a := &r.algorithm
-	if a.selectedAt != r.Time.Cursor() || r.Browsing || r.Running {
+	if a.selectedAt != r.Timeline.Cursor() || r.Browsing || r.Running {
 		a.selected = algorithm.Stop{}
 	}
 	return a.selected
 }
 
 // FlipAtCursor is Flip up to the cursor. It remembers the last result, which takes a replay.
-func (r *Run) FlipAtCursor(rule string) session.Otherwise {
-	a, at := &r.algorithm, r.Time.Cursor()
+func (r *Run) FlipAtCursor(rule string) session.Divergence {
+	a, at := &r.algorithm, r.Timeline.Cursor()
 	if a.flipped != rule || a.flippedAt != at {
 		a.flipped, a.flippedAt, a.flipOutcome = rule, at, r.Inquiry.FindEffectOfRule(rule, at)
 	}

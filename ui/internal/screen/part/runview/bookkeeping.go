@@ -10,7 +10,7 @@ import (
 // SkipForward continues a step forward, whose result is given, past any bookkeeping. It returns the last result.
 func (r *Run) SkipForward(result action.Result) action.Result {
 	for result.Kind == action.Done && result.Text == "" {
-		at := r.Time.Cursor()
+		at := r.Timeline.Cursor()
 		next, hasNext := r.NextAction()
 		if !hasNext || !r.Moments.IsBookkeeping(at, next) {
 			break
@@ -20,7 +20,7 @@ func (r *Run) SkipForward(result action.Result) action.Result {
 		}
 
 		result = r.Step()
-		if r.Time.Cursor() == at {
+		if r.Timeline.Cursor() == at {
 			break
 		}
 	}
@@ -29,7 +29,7 @@ func (r *Run) SkipForward(result action.Result) action.Result {
 
 // SkipBack continues a step back past any bookkeeping, to where the press of the forward key began.
 func (r *Run) SkipBack() {
-	at := r.Time.Cursor()
+	at := r.Timeline.Cursor()
 	next, _ := r.NextAction()
 	for r.Moments.IsBookkeeping(at, next) && r.Moments.DescribePause(at) == "" {
 		if at.Choice.Verb != engine.Wait {
@@ -37,7 +37,7 @@ func (r *Run) SkipBack() {
 		}
 		at = at.Parent
 	}
-	if at != r.Time.Cursor() {
+	if at != r.Timeline.Cursor() {
 		r.Seek(at.Step)
 	}
 }
@@ -50,7 +50,7 @@ func (r *Run) NextAction() (engine.Choice, bool) {
 	}
 
 	after, found := r.peekPastWait(next)
-	if !found || r.Time.Cursor().World.Legal(after) != nil { // a deadline needs the wait
+	if !found || r.Timeline.Cursor().World.Legal(after) != nil { // a deadline needs the wait
 		return next, true
 	}
 	return after, true
@@ -61,7 +61,7 @@ func (r *Run) peekPastWait(wait engine.Choice) (engine.Choice, bool) {
 	if !r.HasStepsToReplay() {
 		return r.Sim.NextAction()
 	}
-	if ahead := r.History.Line()[r.Time.Cursor().Step+1:]; len(ahead) >= 2 && ahead[0].At.Choice == wait {
+	if ahead := r.History.Line()[r.Timeline.Cursor().Step+1:]; len(ahead) >= 2 && ahead[0].At.Choice == wait {
 		return ahead[1].At.Choice, true
 	}
 	return engine.Choice{}, false

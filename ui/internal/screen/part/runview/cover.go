@@ -7,7 +7,7 @@ func (r *Run) Cover() pane.Cover { return r.cover }
 
 // SetCover sets what each step hides from now on, including the current one.
 func (r *Run) SetCover(parts pane.Cover) {
-	r.cover, r.revealed, r.Lesson.Hushed = parts, 0, parts != 0
+	r.cover, r.revealed, r.Lesson.MutesViolations = parts, 0, parts != 0
 	r.updateCover()
 }
 
@@ -32,7 +32,7 @@ func (r *Run) RevealNext() bool {
 // updateCover computes what View hides: all of the cover at a new step, and the preview for as
 // long as steps are to be predicted.
 func (r *Run) updateCover() {
-	at := r.Time.Cursor()
+	at := r.Timeline.Cursor()
 	if r.coveredAt != at {
 		r.coveredAt, r.revealed = at, 0
 	}

@@ -17,7 +17,7 @@ func (r *Run) Cure() outlook.Cure {
 		return outlook.Cure{}
 	}
 
-	if state := r.Time.Cursor().State(); r.cure.state != state {
+	if state := r.Timeline.Cursor().State(); r.cure.state != state {
 		r.cure = cachedCure{state, outlook.FindCure(state)}
 	}
 	return r.cure.cure

@@ -21,7 +21,7 @@ func (r *Run) ShowsSummary() bool {
 		return true
 	}
 
-	isPausedAtSummary := r.SummaryAt == r.Time.Cursor() && !r.Running
+	isPausedAtSummary := r.SummaryAt == r.Timeline.Cursor() && !r.Running
 	if !isPausedAtSummary {
 		return false
 	}
@@ -32,7 +32,7 @@ func (r *Run) ShowsSummary() bool {
 }
 
 // IsAtScriptedStep reports whether the cursor is at one of the script's steps, and not at a step added by the user.
-func (r *Run) IsAtScriptedStep() bool { return r.Time.Cursor() == r.LastScriptedUpToCursor() }
+func (r *Run) IsAtScriptedStep() bool { return r.Timeline.Cursor() == r.LastScriptedUpToCursor() }
 
 // IsAtScriptsEnd reports whether the cursor is at the last stop of the script.
 func (r *Run) IsAtScriptsEnd() bool {
@@ -62,10 +62,10 @@ func (r *Run) IsLineScripted() bool {
 func (r *Run) ReopenQuestions() {
 	for _, q := range r.Lesson.Questions() {
 		delete(r.Lesson.Answers, q)
-		delete(r.Lesson.Tried, q)
-		delete(r.Lesson.Passed, q)
+		delete(r.Lesson.WrongAnswers, q)
+		delete(r.Lesson.Skipped, q)
 	}
-	r.Turn++
+	r.ViewVersion++
 }
 
 // DeviatesFromScriptAt reports whether the run differs from its script at p. Either the step to p is not the
@@ -77,7 +77,7 @@ func (r *Run) DeviatesFromScriptAt(p *timeline.Point) bool {
 // IsOnScriptedCourse reports whether the cursor is at a step of the script, and the user has neither left it there nor
 // undone a later step.
 func (r *Run) IsOnScriptedCourse() bool {
-	return !r.CanGoHome() && !r.DeviatesFromScriptAt(r.Time.Cursor()) && r.History.FollowsFile()
+	return !r.CanGoHome() && !r.DeviatesFromScriptAt(r.Timeline.Cursor()) && r.History.FollowsFile()
 }
 
 // announcement is a text that precedes the author's at a stop: the introduction of a recording, or the news of a jump.
@@ -91,7 +91,7 @@ type announcement struct {
 func (r *Run) Introduce(player *pace.Player) {
 	if text := player.Step().Announcement; player.Position().Step == 0 && player.IsAtCursor() && text != r.announced.text {
 		r.announced, r.View.Page = announcement{visit: r.History.Cursor().ID, text: text}, 0
-		r.Turn++
+		r.ViewVersion++
 	}
 }
 
@@ -100,7 +100,7 @@ func (r *Run) DismissAnnouncement() { r.updateAnnouncement().text = nil }
 
 // IsAnnouncing reports whether the text at the cursor begins with an announcement.
 func (r *Run) IsAnnouncing() bool {
-	return r.updateAnnouncement().text != nil && !r.DeviatesFromScriptAt(r.Time.Cursor())
+	return r.updateAnnouncement().text != nil && !r.DeviatesFromScriptAt(r.Timeline.Cursor())
 }
 
 func (r *Run) updateAnnouncement() *announcement {

@@ -12,11 +12,11 @@ import (
 )
 
 // Histories returns the names of the histories that the run's protocol has, such as "ballots".
-func (r *Run) Histories() []string { return history.Names(r.Time.Start().World.System()) }
+func (r *Run) Histories() []string { return history.Names(r.Timeline.Start().World.System()) }
 
 // Strip returns the form in which the history goes above the network. It is zero if the protocol has no history.
 func (r *Run) Strip() history.Strip {
-	start := r.Time.Start()
+	start := r.Timeline.Start()
 	if system := start.World.System(); r.strip.system != system {
 		r.strip = cachedStrip{system, history.StripOf(start)}
 	}
@@ -33,14 +33,14 @@ type cachedStrip struct {
 // such as "ballots", and name selects one. An empty name leaves the choice to the script.
 func (r *Run) HistoryView(v *pane.View, name string) history.View {
 	view := history.View{
-		At:     v.Point,
-		Name:   name,
-		Covers: hidesOutcome(v),
-		Asks:   v.Question() != nil || r.AwaitsPrediction(),
+		At:               v.Point,
+		Name:             name,
+		HidesGlobalFacts: hidesOutcome(v),
+		HasOpenQuestion:  v.Question() != nil || r.AwaitsPrediction(),
 
 		// The nodes and columns that the narration mentions are highlighted.
-		Named:  v.Subject.Nodes,
-		Speaks: v.Subject.Columns,
+		MentionedNodes:   v.Subject.Nodes,
+		MentionedColumns: v.Subject.Columns,
 	}
 	if name == "" {
 		view.Name = r.Lesson.ScriptedHistory()
@@ -51,12 +51,12 @@ func (r *Run) HistoryView(v *pane.View, name string) history.View {
 	if isStepHidden && v.Point.Parent != nil {
 		view.At = v.Point.Parent
 	}
-	if view.At == r.Time.Cursor() {
+	if view.At == r.Timeline.Cursor() {
 		view.Delayed = r.Delayed()
 	}
-	isLocalView := v.Fog != nil
+	isLocalView := v.LocalView != nil
 	if isLocalView {
-		view.Viewer = v.Fog.Node
+		view.Viewer = v.LocalView.Node
 	}
 	return view
 }
@@ -76,9 +76,9 @@ func (r *Run) HistoryPicture(v history.View) *history.Picture {
 // its node.
 func (r *Run) DrawHistory(c *canvas.Canvas, v history.View, selected engine.NodeID) {
 	w, h := c.Size()
-	line := r.Time.Line()
-	brush := cells.Brush{Lit: func(t *diagram.Placed) bool { return t.Node != "" && t.Node == selected }}
-	brush.Aim = func(t *diagram.Placed) canvas.Target {
+	line := r.Timeline.Line()
+	brush := cells.Brush{IsSelected: func(t *diagram.Placed) bool { return t.Node != "" && t.Node == selected }}
+	brush.TargetOf = func(t *diagram.Placed) canvas.Target {
 		switch {
 		case !v.At.On(line):
 		case t.Step > 0:

@@ -17,7 +17,7 @@ import (
 // Network returns the measurements of the run's network view.
 func (r *Run) Network() *network.Network {
 	r.ensureScriptScanned()
-	r.network.MakeRoomFor(r.Time.Cursor().State())
+	r.network.MakeRoomFor(r.Timeline.Cursor().State())
 	return r.network
 }
 
@@ -28,21 +28,21 @@ func (r *Run) ensureScriptScanned() {
 		return
 	}
 
-	states, use := scriptuse.Scan(r.Script, r.Time.Start().World)
+	states, use := scriptuse.Scan(r.Script, r.Timeline.Start().World)
 	r.network = network.New(states...)
 	r.scriptUse = use
 }
 
 // MessageLabel returns the label of a message at the cursor, and reports whether it is routine.
 func (r *Run) MessageLabel(m *engine.Message) (label string, routine bool) {
-	return r.Network().Label(r.Time.Cursor().State(), m)
+	return r.Network().Label(r.Timeline.Cursor().State(), m)
 }
 
 // MeasureBeside returns the measurements of a second run. Of one that takes this run's steps on the
 // same nodes, the cards are in the same places.
-func (r *Run) MeasureBeside(second *session.Second) *network.Network {
-	states := []*engine.World{second.Pairs.At(r.Time.Start()).Right.State()}
-	for _, p := range second.Run[:min(len(second.Run), scriptuse.MaxEntries)] {
+func (r *Run) MeasureBeside(second *session.SecondRun) *network.Network {
+	states := []*engine.World{second.Pairs.At(r.Timeline.Start()).Right.State()}
+	for _, p := range second.Points[:min(len(second.Points), scriptuse.MaxEntries)] {
 		if p.Timing.Timed() {
 			break
 		}
@@ -50,8 +50,8 @@ func (r *Run) MeasureBeside(second *session.Second) *network.Network {
 			states = append(states, p.State())
 		}
 	}
-	if second.Run == nil {
-		own, _ := scriptuse.Scan(r.Script, r.Time.Start().World)
+	if second.Points == nil {
+		own, _ := scriptuse.Scan(r.Script, r.Timeline.Start().World)
 		states = append(states, own[1:]...) // New skips those of other nodes
 	}
 	return network.New(states...)
@@ -67,7 +67,7 @@ func (r *Run) NetworkView(v *pane.View) *network.View {
 		showBeforeStep(view, v)
 		return view
 	}
-	if localView := v.Fog; localView != nil {
+	if localView := v.LocalView; localView != nil {
 		showLocalView(view, localView)
 		return view
 	}
@@ -88,16 +88,16 @@ func (r *Run) NetworkView(v *pane.View) *network.View {
 func (r *Run) newNetworkView(shown *pane.View) *network.View {
 	hasOpenQuestion := shown.Question() != nil
 	view := &network.View{
-		View:      diagram.View{Covers: hidesOutcome(shown), Asks: hasOpenQuestion}, // so that the picture gives no answer away
-		At:        shown.Point,
-		Remaining: r.Gliding,      // the fraction of the step's animation that is left
-		Box:       r.env.BoxLinks, // draw links with box characters instead of braille
-		ASCII:     r.env.ASCII,
+		View:           diagram.View{HidesGlobalFacts: hidesOutcome(shown), HasOpenQuestion: hasOpenQuestion}, // so that the picture gives no answer away
+		At:             shown.Point,
+		Remaining:      r.Gliding,      // the fraction of the step's animation that is left
+		UsesBoxDrawing: r.env.BoxLinks, // draw links with box characters instead of braille
+		ASCII:          r.env.ASCII,
 	}
 
 	// In a comparison, the picture needs the other run's state to highlight the values that differ.
-	if comparison := shown.Apart; comparison != nil {
-		view.Beside = comparison.Beside
+	if comparison := shown.Diff; comparison != nil {
+		view.Compared = comparison.Other
 	}
 
 	// The animation belongs to the first run. The second run shares it only if both took the same step.
@@ -110,7 +110,7 @@ func (r *Run) newNetworkView(shown *pane.View) *network.View {
 
 // isSecondOfComparison reports whether v shows the second of two compared runs.
 func isSecondOfComparison(v *pane.View) bool {
-	comparison := v.Apart
+	comparison := v.Diff
 	return comparison != nil && comparison.Side == 1
 }
 
@@ -120,7 +120,7 @@ const noAnimation = 0
 // hidesOutcome reports whether a picture must not show what the last step has brought about, because that might
 // answer an open question, or because the presenter has covered it.
 func hidesOutcome(v *pane.View) bool {
-	return v.Held || v.Covered&pane.CoverObserver != 0
+	return v.HidesOutcome || v.Covered&pane.CoverObserver != 0
 }
 
 // isStepCovered reports whether the presenter has covered the sentence that says what v's step did.
@@ -130,8 +130,8 @@ func isStepCovered(v *pane.View) bool {
 }
 
 // showLocalView makes the picture show the run through one node's eyes, with only what that node can know.
-func showLocalView(view *network.View, local *pane.Fog) {
-	view.Eyes = &diagram.Eyes{Node: local.Node, Sight: local.Sight}
+func showLocalView(view *network.View, local *pane.LocalView) {
+	view.LocalView = &diagram.LocalView{Node: local.Node, Sight: local.Sight}
 }
 
 // showBareState makes the picture show the state w without any trace of the steps that led to it.
@@ -155,13 +155,13 @@ func (r *Run) markMessages(view *network.View, v *pane.View) {
 	isOnScript := v.Point != nil && !v.Detour && !r.IsTimed() // in simulated time, the scheduler picks the steps
 	if isOnScript {
 		r.ensureScriptScanned()
-		r.scriptUse.SetAside(view, v.Point)
+		r.scriptUse.MarkAbandoned(view, v.Point)
 	}
 
-	if v.Point == r.Time.Cursor() {
+	if v.Point == r.Timeline.Cursor() {
 		view.Delayed = r.Delayed()
 	}
-	if view.Asks && v.Point == r.Time.Cursor() { // the message that arrives next gets a label, but no mark
+	if view.HasOpenQuestion && v.Point == r.Timeline.Cursor() { // the message that arrives next gets a label, but no mark
 		if next, _ := r.NextChoice(); next.Verb == engine.DeliverMsg {
 			view.Awaited = []engine.Choice{next}
 		}

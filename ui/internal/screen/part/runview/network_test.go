@@ -79,7 +79,7 @@ func TestAbandonedMessagesAreOnlyCountedExceptAtAQuestion(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r.Lesson.Patient = false
+		r.Lesson.DefersQuestions = false
 		r.Step()
 		r.Step()
 		r.Refresh()

@@ -10,9 +10,9 @@ import (
 // Pairing is what a comparison shows at one moment. A presenter's screen reports it, and a follower's
 // screen reproduces it.
 type Pairing struct {
-	Second          *session.Second
+	Second          *session.SecondRun
 	Right           *timeline.Point // the point of the second run
-	Moment, Moments int             // see pane.Beside
+	Moment, Moments int             // see pane.Comparison
 
 	Question *script.Entry      // the question of either script that is on the screen, or nil
 	Contrast narrate.Comparison // what the runs answer differently; empty while Question is set

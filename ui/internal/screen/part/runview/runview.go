@@ -103,7 +103,7 @@ type Run struct {
 	announced announcement
 	algorithm algorithmState
 
-	turn  int // the Session.Turn that View reflects
+	turn  int // the Session.ViewVersion that View reflects
 	panel cachedPanel
 	tally cachedTally
 	cure  cachedCure
@@ -119,7 +119,7 @@ type Run struct {
 
 // Stable is the space that the panes have needed so far. It keeps them from moving between steps.
 type Stable struct {
-	Panes    pane.Still
+	Panes    pane.ScrollState
 	Stage    StageRows
 	Script   Caption // the script's text below the timeline
 	Question QuestionRows
@@ -178,7 +178,7 @@ func Open(s *script.Script, name string, env *Env) (*Run, error) {
 	if err != nil {
 		return nil, err
 	}
-	session.Lesson.Patient = s.Head.Lesson.ID == "" // a lesson's author decides what is seen before a question
+	session.Lesson.DefersQuestions = s.Head.Lesson.ID == "" // a lesson's author decides what is seen before a question
 	return New(session, name, env), nil
 }
 
@@ -189,17 +189,17 @@ func New(session *session.Session, name string, env *Env) *Run {
 
 	r := &Run{Session: session, Name: name, env: env}
 	r.View = pane.View{
-		Title:    narrate.Clean(session.Script.Head.Title),
-		Source:   session.Script,
-		Timeline: session.Time,
-		Answers:  session.Lesson.Answers,
-		Tried:    session.Lesson.Tried,
-		Trials:   session.Lesson.Trials,
-		Counts:   map[*script.Entry][]int{},
-		Cache:    &pane.Cache{},
-		Still:    &r.Stable.Panes,
-		Speed:    1,
-		Outline:  r.outline,
+		Title:        narrate.Clean(session.Script.Head.Title),
+		Source:       session.Script,
+		Timeline:     session.Timeline,
+		Answers:      session.Lesson.Answers,
+		WrongAnswers: session.Lesson.WrongAnswers,
+		Trials:       session.Lesson.Trials,
+		Votes:        map[*script.Entry][]int{},
+		Cache:        &pane.Cache{},
+		ScrollState:  &r.Stable.Panes,
+		Speed:        1,
+		Outline:      r.outline,
 	}
 	if scenario, ok := presets.Find(strings.TrimSuffix(session.Script.File, ".synod")); ok && session.Script.BuiltIn {
 		r.Scenario = scenario.Name
@@ -225,31 +225,31 @@ func (r *Run) ExpandKeys(text string) string {
 // and the choice that the script takes next.
 func (r *Run) Refresh() {
 	v := &r.View
-	r.Heading = r.Moments.HeadingAt(r.Script, r.Time.Cursor())
-	v.Script = moments.WithoutHeadings(r.Script, r.Time.Cursor(), r.textAtCursor())
+	r.Heading = r.Moments.HeadingAt(r.Script, r.Timeline.Cursor())
+	v.Script = moments.WithoutHeadings(r.Script, r.Timeline.Cursor(), r.textAtCursor())
 	v.End, v.NextMove = r.LastStep(), r.nextMove()
-	v.Found, v.Record = r.Inquiry.SearchText, r.Journal.Path()
-	v.Held, v.AsksLater, v.Leaves, v.Titles = r.Lesson.HidesOutcome(), r.Lesson.HasDeferredQuestion(),
+	v.SearchText, v.RecordingPath = r.Inquiry.SearchText, r.Journal.Path()
+	v.HidesOutcome, v.AsksLater, v.IsQuestionSkipped, v.Titles = r.Lesson.HidesOutcome(), r.Lesson.HasDeferredQuestion(),
 		r.Lesson.IsQuestionSkipped(), r.Lesson.Titles()
-	if r.IsAnnouncing() && r.Time.Cursor().Step > 0 { // they may be another visit's, and its own are in the text
+	if r.IsAnnouncing() && r.Timeline.Cursor().Step > 0 { // they may be another visit's, and its own are in the text
 		v.Titles = nil
 	}
-	v.Goal, v.Lost = r.ExpandKeys(r.Lesson.DescribeGoal()), r.ExpandKeys(r.Lesson.ExplainLostGoal())
-	v.Waiting = ""
+	v.Goal, v.GoalLostReason = r.ExpandKeys(r.Lesson.DescribeGoal()), r.ExpandKeys(r.Lesson.ExplainLostGoal())
+	v.TrialPrompt = ""
 	if r.Lesson.PendingTrial() != nil {
-		v.Waiting = r.ExpandKeys(r.Lesson.DescribeTrial(r.Lesson.PendingTrial()))
+		v.TrialPrompt = r.ExpandKeys(r.Lesson.DescribeTrial(r.Lesson.PendingTrial()))
 	}
-	v.Parts = v.Parts[:0]
+	v.GoalParts = v.GoalParts[:0]
 	for _, p := range r.Lesson.GoalParts() {
-		v.Parts = append(v.Parts, pane.Part(p))
+		v.GoalParts = append(v.GoalParts, pane.GoalPart(p))
 	}
-	v.Asked = (*pane.Asked)(r.Inquiry.QueryAtCursor())
+	v.Query = (*pane.QueryStatus)(r.Inquiry.QueryAtCursor())
 	v.Watches = append(v.Watches[:0], r.Inquiry.Watched()...)
 	r.updateCover()
-	if r.turn == r.Turn {
+	if r.turn == r.ViewVersion {
 		return
 	}
-	r.turn = r.Turn
+	r.turn = r.ViewVersion
 	if r.Journal.Edits() > 0 {
 		v.Title = narrate.Clean(r.Journal.Header().Title)
 	}
@@ -261,7 +261,7 @@ func (r *Run) Refresh() {
 // listChoices fills View.Rows with the possible next steps, and discards the user's selection among them.
 func (r *Run) listChoices() {
 	v := &r.View
-	v.Rows = append([]session.Row{}, r.ListNextSteps()...) // a copy, because selectUpcoming may add a row
+	v.Rows = append([]session.NextStep{}, r.ListNextSteps()...) // a copy, because selectUpcoming may add a row
 
 	r.Browsing = false
 	r.selectUpcoming()
@@ -273,13 +273,13 @@ func (r *Run) selectUpcoming() {
 	v := &r.View
 	next, isDue := r.NextAction()
 	if !isDue {
-		v.Selected = max(0, slices.IndexFunc(v.Rows, func(row session.Row) bool { return row.Scripted }))
+		v.Selected = max(0, slices.IndexFunc(v.Rows, func(row session.NextStep) bool { return row.Scripted }))
 		return
 	}
 
-	v.Selected = slices.IndexFunc(v.Rows, func(row session.Row) bool { return row.Choice == next && !row.Prompt })
+	v.Selected = slices.IndexFunc(v.Rows, func(row session.NextStep) bool { return row.Choice == next && !row.NeedsArguments })
 	if v.Selected < 0 { // a random loss or an automatic request has no row yet
-		v.Rows = slices.Insert(v.Rows, 0, session.Row{Choice: next})
+		v.Rows = slices.Insert(v.Rows, 0, session.NextStep{Choice: next})
 		v.Selected = 0
 	}
 }
@@ -287,9 +287,9 @@ func (r *Run) selectUpcoming() {
 // TrackCursor moves View to the cursor and selects the node that acted. It is the part of Refresh
 // that must also happen for steps that are never drawn.
 func (r *Run) TrackCursor() {
-	v, at := &r.View, r.Time.Cursor()
+	v, at := &r.View, r.Timeline.Cursor()
 	if v.World != nil && v.World.System().Labels() != at.World.System().Labels() {
-		v.Cache, r.Stable.Panes, r.panel, r.network = &pane.Cache{}, pane.Still{}, cachedPanel{}, nil // they hold the old names
+		v.Cache, r.Stable.Panes, r.panel, r.network = &pane.Cache{}, pane.ScrollState{}, cachedPanel{}, nil // they hold the old names
 	}
 	if r.SummaryAt != at {
 		r.SummaryAt = nil
@@ -320,20 +320,20 @@ func (r *Run) updatePreview() {
 	if !canBeTaken {
 		return
 	}
-	if row.Prompt { // preview the request with suggested arguments
+	if row.NeedsArguments { // preview the request with suggested arguments
 		r.previewed = r.SuggestCall(row.Choice.From, row.Spec)
 	}
 	v.Preview, _ = v.World.Foresee(r.previewed)
 }
 
 // isUpcoming reports whether row, which may be nil, is the step that the run will take next.
-func (r *Run) isUpcoming(row *session.Row) bool {
+func (r *Run) isUpcoming(row *session.NextStep) bool {
 	next, hasNext := r.NextAction()
 	if !hasNext || row == nil {
 		return false
 	}
 
-	needsArguments := row.Prompt // the user has to type them first
+	needsArguments := row.NeedsArguments // the user has to type them first
 	return row.Choice == next && !needsArguments
 }
 
@@ -411,7 +411,7 @@ func (r *Run) HidesSelection() bool { return r.LacksNextStep() }
 // LacksNextStep reports whether a run that advances by itself has no step due, as in an idle cluster. It returns
 // false while the user is choosing a step by hand.
 func (r *Run) LacksNextStep() bool {
-	at := r.Time.Cursor()
+	at := r.Timeline.Cursor()
 	hasUserGoneOn := r.Inputs.AuthorOf(at) == whatif.User && !whatif.IsFault(at.Choice, false) // as with a new request
 	advancesByItself := r.IsTimed() || (r.IsInWhatIf() && !hasUserGoneOn)
 	isUserChoosing := r.Browsing
@@ -425,7 +425,7 @@ func (r *Run) LacksNextStep() bool {
 }
 
 // IsInWhatIf reports whether the cursor is in a what-if. Free play ignores the script, so it has no what-ifs.
-func (r *Run) IsInWhatIf() bool { return r.Inputs.IsWhatIf(r.Time.Cursor()) && !r.Free }
+func (r *Run) IsInWhatIf() bool { return r.Inputs.IsWhatIf(r.Timeline.Cursor()) && !r.InSandbox }
 
 // Delayed returns the messages that the user keeps back at the cursor.
 func (r *Run) Delayed() delay.Set { return r.Sim.Instructions().Delayed }
@@ -504,7 +504,7 @@ func (r *Run) Concluded() *playbook.Challenge {
 
 // AwaitsPrediction reports whether a demonstration asks its audience at the cursor.
 func (r *Run) AwaitsPrediction() bool {
-	at := r.Time.Cursor()
+	at := r.Timeline.Cursor()
 	return r.Demonstration != nil && at.Step == r.Demonstration.PredictStep && r.LastScriptedUpToCursor() == at
 }
 
@@ -543,5 +543,5 @@ func (r *Run) FollowsScenario() bool {
 		hasSteps := b.Tip().Parent != nil
 		return hasSteps && !r.IsScripted(b.Tip())
 	}
-	return !slices.ContainsFunc(r.Time.Branches(), endsInUsersStep)
+	return !slices.ContainsFunc(r.Timeline.Branches(), endsInUsersStep)
 }
