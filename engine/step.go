@@ -331,7 +331,8 @@ func (s *Step) After(id NodeID) Node {
 
 // Idle reports whether the step changes nothing except that it may consume a message.
 func (s *Step) Idle() bool {
-	if len(s.Sent) > 0 || len(s.Facts) > 0 || s.returned || s.history.Len() != s.From.history.Len() || s.hostsChanged || s.cutsChanged || s.calledNode >= 0 {
+	if len(s.Sent) > 0 || len(s.Facts) > 0 || s.returned || s.history.Len() != s.From.history.Len() ||
+		s.hostsChanged || s.cutsChanged || s.calledNode >= 0 {
 		return false
 	}
 	for _, c := range s.changed {

@@ -158,7 +158,9 @@ func bodyOrNil[B engine.Body](answer *B) engine.Body {
 
 // adoptIfDeviating compares the user's state and reply with the paper's. If they differ, it records
 // the deviation, adopts the user's state and returns true.
-func (a acceptor) adoptIfDeviating(next Acceptor, reply engine.Body, want Acceptor, wantReply engine.Body, fx *engine.Effects) (acceptor, bool) {
+func (a acceptor) adoptIfDeviating(
+	next Acceptor, reply engine.Body, want Acceptor, wantReply engine.Body, fx *engine.Effects,
+) (acceptor, bool) {
 	if next == want && reply == wantReply {
 		return a, false
 	}

@@ -160,7 +160,8 @@ func (t *ballotTable) noteReports() []chart.Forms {
 // ballot through which that other value came.
 func (t *ballotTable) noteMiss(first, second *attempt) []chart.Forms {
 	t.cited = append(t.cited, first, second)
-	for source := t.sourceOf(second); source != nil && source.ballot.Less(second.ballot) && !source.ballot.Less(first.ballot); source = t.sourceOf(source) {
+	isBetween := func(a *attempt) bool { return a.ballot.Less(second.ballot) && !a.ballot.Less(first.ballot) }
+	for source := t.sourceOf(second); source != nil && isBetween(source); source = t.sourceOf(source) {
 		second = source
 	}
 	t.cited = append(t.cited, second)
@@ -180,7 +181,8 @@ func (t *ballotTable) noteMiss(first, second *attempt) []chart.Forms {
 	case !t.c.quorum1.Has(second.quorum):
 		return plainNote(proposer + " counted a promise twice: " + t.formatSet(second.quorum) + " is not a quorum.")
 	case both == 0:
-		return plainNote("The "+promisers+" does not overlap "+choosers+".", later+"'s promise quorum misses the quorum that chose "+first.value+".")
+		return plainNote("The "+promisers+" does not overlap "+choosers+".",
+			later+"'s promise quorum misses the quorum that chose "+first.value+".")
 	}
 	k := both.Members()[0]
 	t.blamed = &second.responses[k]

@@ -90,7 +90,13 @@ func describeMissed(key string, missed []engine.NodeID, hints []ring.Seat) []str
 		mark = "no hint"
 	}
 	count := len(missed)
-	return []string{key, prose.List(missed), prose.Plural(count, "is a replica", "are replicas"), prose.Plural(count, "it is", "they are"), mark}
+	return []string{
+		key,
+		prose.List(missed),
+		prose.Plural(count, "is a replica", "are replicas"),
+		prose.Plural(count, "it is", "they are"),
+		mark,
+	}
 }
 
 // narrateOwnHints adds one sentence for all the seats in which the coordinator is about to keep the write of op. If

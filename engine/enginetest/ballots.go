@@ -41,7 +41,12 @@ func (c *ballotsConfig) buildSetup() engine.Setup {
 			}
 			return engine.Holds()
 		}},
-		{ID: "CHOSEN", Sometimes: true, Reads: []string{"chosen"}, OnFact: func(engine.Facts, engine.Fact) engine.Verdict { return engine.Holds() }},
+		{
+			ID:        "CHOSEN",
+			Sometimes: true,
+			Reads:     []string{"chosen"},
+			OnFact:    func(engine.Facts, engine.Fact) engine.Verdict { return engine.Holds() },
+		},
 	}}
 	for i := range c.proposers {
 		id := engine.NodeID("P" + strconv.Itoa(i+1))

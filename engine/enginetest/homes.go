@@ -21,8 +21,11 @@ func Homes(known engine.NodeID, renames bool) *engine.Protocol {
 		Facts: []engine.FactKind{{ID: "marked", Says: "{node} is marked"}, {ID: "used", Says: "{node} is used"}},
 		Build: func(engine.Config) (engine.Setup, error) {
 			return engine.Setup{
-				Nodes: []engine.NodeSpec{{ID: "c1", Role: "client", Node: client},
-					{ID: "S1", Role: "server", Node: homeServer{}, Arm: []string{"mark"}}, {ID: "S2", Role: "server", Node: homeServer{}, Arm: []string{"mark"}}},
+				Nodes: []engine.NodeSpec{
+					{ID: "c1", Role: "client", Node: client},
+					{ID: "S1", Role: "server", Node: homeServer{}, Arm: []string{"mark"}},
+					{ID: "S2", Role: "server", Node: homeServer{}, Arm: []string{"mark"}},
+				},
 				Properties: []engine.Property{{ID: "MARKED", Name: "only who is marked is used", Reads: []string{"used"}, OnFact: checkUsedIsMarked}},
 			}, nil
 		},

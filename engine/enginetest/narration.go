@@ -126,12 +126,21 @@ func shownComparisons(r *engine.Rule) (conditions []string) {
 func (r *Reasons) Walk(t *testing.T, at Place, rng func(int) int, steps int) {
 	t.Helper()
 	cfg := at.World.System().Config()
-	menu := engine.Menu{Crashes: engine.Any, Drops: engine.Any, Dups: engine.Any, Cuts: engine.Any, Ticks: engine.Any, Losses: cfg.Menu.Losses, Calls: cfg.Menu.Calls}
+	menu := engine.Menu{
+		Crashes: engine.Any,
+		Drops:   engine.Any,
+		Dups:    engine.Any,
+		Cuts:    engine.Any,
+		Ticks:   engine.Any,
+		Losses:  cfg.Menu.Losses,
+		Calls:   cfg.Menu.Calls,
+	}
 	var choices []engine.Choice
 	for range steps {
 		choices = at.World.Enabled(&menu, choices[:0])
 		for _, n := range at.World.System().Nodes() { // users can crash clients, although no fault model offers it
-			if c := (engine.Choice{Verb: engine.CrashHost, From: engine.NodeID(n.Host)}); at.World.System().Role(n.ID).Client && at.World.Legal(c) == nil {
+			c := engine.Choice{Verb: engine.CrashHost, From: engine.NodeID(n.Host)}
+			if at.World.System().Role(n.ID).Client && at.World.Legal(c) == nil {
 				choices = append(choices, c)
 			}
 		}
@@ -278,16 +287,23 @@ var phraseChecks = []phraseCheck{
 	{regexp.MustCompile(`^\{node\} is back`), func(s *engine.Step, node, _ engine.NodeID) bool {
 		return s.Choice.Verb == engine.RestartHost && !s.From.Up(node)
 	}},
-	{regexp.MustCompile(`^\{node\} (?:hears from|hears that|ignores|does not answer|does not promise) \{(\d)\}`), func(s *engine.Step, node, other engine.NodeID) bool {
-		return slices.ContainsFunc(append(slices.Clone(s.Local), s.Taken), func(m *engine.Message) bool {
-			return m != nil && m.To == node && (other == "" || m.From == other)
-		})
-	}},
+	{
+		regexp.MustCompile(`^\{node\} (?:hears from|hears that|ignores|does not answer|does not promise) \{(\d)\}`),
+		func(s *engine.Step, node, other engine.NodeID) bool {
+			return slices.ContainsFunc(append(slices.Clone(s.Local), s.Taken), func(m *engine.Message) bool {
+				return m != nil && m.To == node && (other == "" || m.From == other)
+			})
+		},
+	},
 	{regexp.MustCompile(`^\{node\} (?:asks|tells|sends) \{(\d)\}`), func(s *engine.Step, node, other engine.NodeID) bool {
-		return other == "" || slices.ContainsFunc(slices.Concat(s.Local, s.Sent), func(m *engine.Message) bool { return m.From == node && m.To == other })
+		isToOther := func(m *engine.Message) bool { return m.From == node && m.To == other }
+		return other == "" || slices.ContainsFunc(slices.Concat(s.Local, s.Sent), isToOther)
 	}},
 	{regexp.MustCompile(`tells its client`), func(s *engine.Step, _, _ engine.NodeID) bool { return s.Returned() }},
-	{regexp.MustCompile(`^\{node\} (?:stops waiting|waits no longer|gives up waiting|has waited)`), func(s *engine.Step, _, _ engine.NodeID) bool { return s.Choice.Verb == engine.FireTimer }},
+	{
+		regexp.MustCompile(`^\{node\} (?:stops waiting|waits no longer|gives up waiting|has waited)`),
+		func(s *engine.Step, _, _ engine.NodeID) bool { return s.Choice.Verb == engine.FireTimer },
+	},
 }
 
 // mismatchedPhrases returns the stock phrases in a sentence that do not describe the step.

@@ -82,7 +82,10 @@ func (g *stateGraph) addNode(isGoal bool, parent, label uint32) {
 	if isGoal && !g.fairness.Ends {
 		g.numGoals++
 	}
-	g.flags, g.parent, g.parentLabel, g.unserved = append(g.flags, flags), append(g.parent, parent), append(g.parentLabel, label), append(g.unserved, 0)
+	g.flags = append(g.flags, flags)
+	g.parent = append(g.parent, parent)
+	g.parentLabel = append(g.parentLabel, label)
+	g.unserved = append(g.unserved, 0)
 }
 
 // finishNode ends the edges of state n. unserved are its obligations without an edge.
@@ -384,7 +387,8 @@ func (ls *livenessSearch) appendBlocked(r row, timersWait bool, unserved []uint3
 				continue
 			case c.Verb == engine.FireTimer && !timersWait && len(ls.rules.withheldAmong(p.unpackState(r), []engine.Choice{c}).excluded) > 0:
 				continue
-			case c.Verb == engine.CallOp && (wk.chargeBudget(r[rowEnv], &c).exhausted || p.histories.at(r[rowHistory]).history.Pending(c.From) != nil):
+			case c.Verb == engine.CallOp &&
+				(wk.chargeBudget(r[rowEnv], &c).exhausted || p.histories.at(r[rowHistory]).history.Pending(c.From) != nil):
 				continue
 			}
 			id := ls.labelID(c)

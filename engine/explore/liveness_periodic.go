@@ -45,7 +45,13 @@ func (a *abstraction) searchPeriodic(ctx context.Context, start *engine.World, o
 			if o.Rest != nil {
 				o.Rest()
 			}
-			s := &schedule{rng: rand.New(rand.NewPCG(uint64(period), uint64(i))), longestPeriod: period, faulty: i%3 == 2, uniform: i%3 == 0, delays: map[engine.Choice]int{}}
+			s := &schedule{
+				rng:           rand.New(rand.NewPCG(uint64(period), uint64(i))),
+				longestPeriod: period,
+				faulty:        i%3 == 2,
+				uniform:       i%3 == 0,
+				delays:        map[engine.Choice]int{},
+			}
 			found, err := a.runSchedule(start, s)
 			if err != nil {
 				return nil, err
@@ -54,7 +60,8 @@ func (a *abstraction) searchPeriodic(ctx context.Context, start *engine.World, o
 				best = found
 			}
 		}
-		if (best != nil && best.length() <= readableSteps && period <= roundTripPeriod) || !a.course.Hasty { // timers that wait for messages have no period
+		// Timers that wait for messages have no period.
+		if (best != nil && best.length() <= readableSteps && period <= roundTripPeriod) || !a.course.Hasty {
 			break
 		}
 	}
@@ -115,7 +122,8 @@ func (a *abstraction) checkSimulation(from, to *position) error {
 	if err == nil && slices.ContainsFunc(all, func(s abstractState) bool { return s.key == to.abstract.key }) {
 		return nil
 	}
-	return fmt.Errorf("'%s' has a different effect after renumbering; the protocol's Numbering misses a number, or a node does more with one than compare it and add 1", from.taken[0].Line())
+	return fmt.Errorf("'%s' has a different effect after renumbering; the protocol's Numbering misses a number, or a node does more with one than compare it and add 1",
+		from.taken[0].Line())
 }
 
 // pick returns the enabled choice that is due first, or early in a faulty schedule perhaps a fault.

@@ -98,7 +98,8 @@ func (a *abstraction) concretize(start *engine.World, abstract lasso) (*lasso, e
 			return nil, err
 		}
 		rounds = append(rounds, round)
-		if n := len(rounds) - 3; n >= 0 && repeatsForever(rounds[n:]) && isFair(rounds[n]) && missesGoal(rounds[n]) && !leavesMessage(rounds[n:]) {
+		n := len(rounds) - 3
+		if n >= 0 && repeatsForever(rounds[n:]) && isFair(rounds[n]) && missesGoal(rounds[n]) && !leavesMessage(rounds[n:]) {
 			rises := !slices.Equal(rounds[n][0].view.numbers, at.view.numbers)
 			return &lasso{choicesTaken(slices.Concat(stem, slices.Concat(rounds[:n]...))), choicesTaken(rounds[n]), rises}, nil
 		}

@@ -121,7 +121,12 @@ func (s *search) reportProgress() {
 	if s.opts.Progress == nil {
 		return
 	}
-	p := Progress{States: s.visited.len(), Depth: int(s.control.depth.Load()), Level: int(s.control.levelSize.Load()), Elapsed: time.Since(s.control.began)}
+	p := Progress{
+		States:  s.visited.len(),
+		Depth:   int(s.control.depth.Load()),
+		Level:   int(s.control.levelSize.Load()),
+		Elapsed: time.Since(s.control.began),
+	}
 	for _, wk := range s.workers {
 		p.Steps += int(wk.publishedSteps.Load())
 		p.Done += int(wk.done.Load())

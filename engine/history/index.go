@@ -213,7 +213,8 @@ func (k *keyIndex) readsOfNewerValues(get *indexedOp, unreturned []checkedOp) (r
 		if get.before.read == nil || put.ReturnIndex() <= seenUpTo || len(reads) > len(unreturned) {
 			break
 		}
-		if read := k.firstReads.Get(readKey(get.Client, put.Wrote)); read != nil && put.Behind() >= seenUpTo && k.byValue.Get(put.Wrote).earliest == put {
+		read := k.firstReads.Get(readKey(get.Client, put.Wrote))
+		if read != nil && put.Behind() >= seenUpTo && k.byValue.Get(put.Wrote).earliest == put {
 			reads = append(reads, read)
 		}
 	}

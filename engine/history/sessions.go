@@ -184,7 +184,9 @@ func checkWritesFollowReads(ops []checkedOp, get *checkedOp) engine.Verdict {
 
 // checkWriteOrder checks that no value returned by the last read has a sibling that its writer
 // already knew. knew gives the values that a client learned from an earlier operation.
-func checkWriteOrder(ops []checkedOp, get *checkedOp, knew func(*checkedOp) []string, why func(*checkedOp) string) (verdict engine.Verdict) {
+func checkWriteOrder(
+	ops []checkedOp, get *checkedOp, knew func(*checkedOp) []string, why func(*checkedOp) string,
+) (verdict engine.Verdict) {
 	for i := range ops {
 		put := &ops[i]
 		if !put.Write || !slices.Contains(get.Read, put.Wrote) || !isWrittenAtMostOnce(ops, put.Wrote) {
@@ -199,7 +201,8 @@ func checkWriteOrder(ops []checkedOp, get *checkedOp, knew func(*checkedOp) []st
 				switch {
 				case v == put.Wrote || !isWrittenAtMostOnce(ops, v):
 				case slices.Contains(get.Read, v):
-					return engine.Breaks(get.formatAccess() + ", though " + put.formatAccess() + ", and " + string(put.Client) + " " + why(earlier) + earlier.formatAccess())
+					return engine.Breaks(get.formatAccess() + ", though " + put.formatAccess() +
+						", and " + string(put.Client) + " " + why(earlier) + earlier.formatAccess())
 				default:
 					verdict = engine.Holds()
 				}

@@ -131,7 +131,8 @@ func isHashAttachedToValue(code, afterCode string) bool {
 func isValueOfCall(before, rest string) bool {
 	rest, _, beforeComment := strings.Cut(rest, "#")
 	words := strings.Fields(rest)
-	return len(words[0]) == 2 && ((len(words) == 1 && beforeComment) || (len(words) == 2 && len(strings.Fields(before)) == 3 && startsWithWord(before, "call")))
+	return len(words[0]) == 2 &&
+		((len(words) == 1 && beforeComment) || (len(words) == 2 && len(strings.Fields(before)) == 3 && startsWithWord(before, "call")))
 }
 
 // startsWithWord reports whether the first word of a line is one of the words, in any case.

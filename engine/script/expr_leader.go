@@ -38,7 +38,8 @@ func evalLeader(v *view, _ []string) (any, error) {
 	all, _ := evalLeaders(v, nil)
 	ids, schema := all.([]string), v.w.System().Schema()
 	if schema.Epoch == "" && len(ids) > 1 {
-		return nil, fmt.Errorf("%s each consider themselves the leader, and the protocol declares no epochs; use leaders()", strings.Join(ids, " and "))
+		return nil, fmt.Errorf("%s each consider themselves the leader, and the protocol declares no epochs; use leaders()",
+			strings.Join(ids, " and "))
 	}
 	leader, latest := "", ""
 	for _, id := range ids {

@@ -220,7 +220,10 @@ func (r *operandRewriter) convert(operand *ast.Node, conversion string) {
 	case slices.Contains(form.Alternatives(), engine.AnyText):
 		r.err = &Error{Col: n.Location().From + 1, Problem: fmt.Sprintf("%s is not a number; compare it with a text in quotes", n)}
 	case !form.Matches(r.sys, "1"):
-		r.err = &Error{Col: n.Location().From + 1, Problem: fmt.Sprintf("%s is not a number; compare it with a text in quotes: it is %s", n, describeForm(r.sys, form))}
+		r.err = &Error{
+			Col:     n.Location().From + 1,
+			Problem: fmt.Sprintf("%s is not a number; compare it with a text in quotes: it is %s", n, describeForm(r.sys, form)),
+		}
 	}
 	*operand = callOf(conversion, n)
 }

@@ -92,7 +92,8 @@ func rewriteAssignments(lines []string) {
 	for i, l := range lines {
 		if key := topLevelKey(l); key == "params" || key == "menu" || key == "check" {
 			end := i + 1
-			for end < len(lines) && (lines[end] == "" || strings.ContainsAny(lines[end][:1], " \t#") || strings.HasPrefix(usertext.Plain(lines[end]), " ")) {
+			for end < len(lines) &&
+				(lines[end] == "" || strings.ContainsAny(lines[end][:1], " \t#") || strings.HasPrefix(usertext.Plain(lines[end]), " ")) {
 				end++
 			}
 			rewriteAssignmentBlock(lines[i:end])

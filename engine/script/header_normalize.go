@@ -31,7 +31,8 @@ func kindOf(key string) valueKind {
 	switch key {
 	case "off", "properties", "start", "hints", "solution", "sources", "calls", "losses", "never", "needs", "lost":
 		return kindList
-	case "title", "group", "summary", "protocol", "about", "labels", "twin", "compare", "made", "from", "continues", "figure", "lesson", "aim", "begins", "goal", "task", "recap":
+	case "title", "group", "summary", "protocol", "about", "labels", "twin", "compare", "made",
+		"from", "continues", "figure", "lesson", "aim", "begins", "goal", "task", "recap":
 		return kindText
 	}
 	return kindMapping
@@ -48,9 +49,13 @@ var headerForm = pairs.Form{
 func keyExample(key string) string {
 	sample := map[string]string{
 		"params": "indented lines below it, such as '  acceptors: 3'", "names": "indented lines below it, such as '  A1: db-eu-2'",
-		"menu": "indented lines below it, such as '  crashes: 1'", "check": "indented lines below it, such as '  crashes: 1'", "limits": "indented lines below it, such as '    ballots: 2'",
-		"off": "a list, such as off: [persist-promise]", "properties": "a list, such as properties: [AGREE, VALID]", "network": "one word, such as network: bag",
-		"start": "indented lines below it, such as '  - A1 promised 2.P2'", "hints": "three lines below it that start with '  - '",
+		"menu":       "indented lines below it, such as '  crashes: 1'",
+		"check":      "indented lines below it, such as '  crashes: 1'",
+		"limits":     "indented lines below it, such as '    ballots: 2'",
+		"off":        "a list, such as off: [persist-promise]",
+		"properties": "a list, such as properties: [AGREE, VALID]",
+		"network":    "one word, such as network: bag",
+		"start":      "indented lines below it, such as '  - A1 promised 2.P2'", "hints": "three lines below it that start with '  - '",
 		"needs":    "indented lines below it, such as '  - {say: pear is chosen, when: chosen() == \"pear\"}'",
 		"lost":     "indented lines below it, such as '  - {when: crashed(\"N1\"), because: N1 is down}'",
 		"mutate":   "indented lines below it, such as '  commit.index: lastLogIndex'",
@@ -125,7 +130,8 @@ func (h *headerNormalizer) normalizeLine(i int) (next int) {
 		h.key = name
 	}
 	switch kind := kindOf(name); {
-	case margin == "" && kind == kindText, margin != "" && h.top == "mutate", kind == kindList && h.key == name && value != "" && !strings.ContainsRune("[{#", rune(value[0])):
+	case margin == "" && kind == kindText, margin != "" && h.top == "mutate",
+		kind == kindList && h.key == name && value != "" && !strings.ContainsRune("[{#", rune(value[0])):
 		return h.normalizeText(i, margin+key, value, len(margin))
 	}
 	h.lines[i] = margin + key + withYAMLComment(usertext.Plain(value))
@@ -313,6 +319,7 @@ func (h *headerNormalizer) isContinuation(i, margin int) bool {
 		h.lines[i] = rest
 		return false
 	}
-	h.p.add(h.p.errorf(i+1, len(l)-len(rest)+1, "'%s:' could be a key or continue the text above; remove the indentation of a key, or put the text in quotes", abbreviate(name)))
+	h.p.add(h.p.errorf(i+1, len(l)-len(rest)+1,
+		"'%s:' could be a key or continue the text above; remove the indentation of a key, or put the text in quotes", abbreviate(name)))
 	return true
 }

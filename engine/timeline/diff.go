@@ -165,7 +165,8 @@ func opsOnlyIn(a, b *engine.World) []*engine.Op {
 	}
 	var out []*engine.Op
 	for _, op := range a.History().Ops() {
-		if o := there[op.ID]; o != op && (o == nil || o.Name != op.Name || !slices.Equal(o.Args, op.Args) || o.Outcome != op.Outcome || o.Value != op.Value) {
+		o := there[op.ID]
+		if o != op && (o == nil || o.Name != op.Name || !slices.Equal(o.Args, op.Args) || o.Outcome != op.Outcome || o.Value != op.Value) {
 			out = append(out, op)
 		}
 	}

@@ -17,7 +17,9 @@ const (
 )
 
 var (
-	abbreviations = []string{"al", "approx", "cf", "Cf", "Dr", "e.g", "E.g", "i.e", "I.e", "Mr", "Mrs", "Ms", "Prof", "resp", "viz", "vs", "Vs"}
+	abbreviations = []string{
+		"al", "approx", "cf", "Cf", "Dr", "e.g", "E.g", "i.e", "I.e", "Mr", "Mrs", "Ms", "Prof", "resp", "viz", "vs", "Vs",
+	}
 	// references are abbreviations only before a number: "Fig. 8", but "P1 proposes Fig."
 	references = []string{"Alg", "Ch", "Eq", "Ex", "Fig", "Figs", "Sec", "Sect", "Thm", "Vol", "pp"}
 )

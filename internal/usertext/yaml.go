@@ -53,7 +53,8 @@ func Remark(value string) int {
 func isPlainScalar(s string) bool {
 	first, _ := utf8.DecodeRuneInString(s)
 	return (unicode.IsLetter(first) || unicode.IsDigit(first) || first == '(') &&
-		!strings.Contains(s, ": ") && !strings.Contains(s, ":\t") && !strings.HasSuffix(s, ":") && !strings.Contains(s, " #") && !strings.Contains(s, "\t#")
+		!strings.Contains(s, ": ") && !strings.Contains(s, ":\t") &&
+		!strings.HasSuffix(s, ":") && !strings.Contains(s, " #") && !strings.Contains(s, "\t#")
 }
 
 // isFullyQuoted reports whether a value that starts with a quote is one quoted scalar, apart from a
@@ -74,7 +75,8 @@ func isFullyQuoted(value string) (whole bool, err error) {
 	next, _ := utf8.DecodeRuneInString(rest)
 	if last := strings.TrimRight(value, " \t"); last[len(last)-1] == quote && (unicode.IsLetter(next) || unicode.IsDigit(next)) {
 		inner := map[byte]string{'"': `\"`, '\'': `''`}[quote]
-		return false, fmt.Errorf("the %c before '%c' ends the text; write %s for each %c inside, or leave out the quotes around all of it", quote, next, inner, quote)
+		return false, fmt.Errorf("the %c before '%c' ends the text; write %s for each %c inside, or leave out the quotes around all of it",
+			quote, next, inner, quote)
 	}
 	return false, nil
 }

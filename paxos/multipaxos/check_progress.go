@@ -14,7 +14,11 @@ func (c *cluster) progressNeeds() []engine.Need {
 		{ID: "asked", Statement: "A leader has the request, or the client can still send it to one.", Missing: c.diagnoseWrongServer},
 		{ID: "quorum", Statement: "A majority of the voters is up and connected to the leader in both directions.", Missing: c.diagnoseQuorum},
 		{ID: "no-higher-ballot", Statement: "A majority of the voters has not promised a higher ballot.", Missing: c.diagnosePreemption},
-		{ID: "no-lease", Statement: "A candidate can reach a majority that is not bound by another server's lease.", Missing: c.diagnoseLeaseBlocked},
+		{
+			ID:        "no-lease",
+			Statement: "A candidate can reach a majority that is not bound by another server's lease.",
+			Missing:   c.diagnoseLeaseBlocked,
+		},
 		{ID: "snapshot", Statement: "A leader knows the truncated slots, or has a snapshot of them.", Missing: c.diagnoseMissingSnapshot},
 	}
 }
@@ -52,7 +56,8 @@ func (c *cluster) diagnoseNoLeader(w *engine.World) []string {
 func (c *cluster) diagnoseWrongServer(w *engine.World) (out []string) {
 	for _, cl := range c.waitingClients(w) {
 		if s := w.Node(cl.server).(server); len(c.activeLeaders(w)) > 0 && s.phase == following {
-			out = append(out, fmt.Sprintf("%s sent its request to %s, which is not the leader; it must retry", parseCommand(cl.pending).clientID(), s.id))
+			out = append(out,
+				fmt.Sprintf("%s sent its request to %s, which is not the leader; it must retry", parseCommand(cl.pending).clientID(), s.id))
 		}
 	}
 	return out
@@ -113,7 +118,8 @@ func (c *cluster) diagnoseLeaseBlocked(w *engine.World) (out []string) {
 func (c *cluster) diagnoseMissingSnapshot(w *engine.World) (out []string) {
 	for _, s := range c.activeLeaders(w) {
 		if s.phase == leading && s.firstUnknown() <= s.truncatedElsewhere {
-			out = append(out, fmt.Sprintf("%s is the leader but lacks slots %s, which the others have truncated", s.id, formatRange(s.firstUnknown(), s.truncatedElsewhere)))
+			out = append(out, fmt.Sprintf("%s is the leader but lacks slots %s, which the others have truncated",
+				s.id, formatRange(s.firstUnknown(), s.truncatedElsewhere)))
 		}
 	}
 	return out

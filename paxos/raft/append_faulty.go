@@ -97,7 +97,8 @@ func (s *server) faultyMerge(from engine.NodeID, m appendEntries, keep int, adde
 	hasConflict := keep < len(s.log)
 	switch end := s.endOfEntries(m); {
 	case !s.compareEntries && hasConflict:
-		fx.Why("compare-entries", string(from), s.log[keep].String(), itoa(keep+1), added[0].String(), s.log[keep].describe(), added[0].describe())
+		fx.Why("compare-entries", string(from), s.log[keep].String(), itoa(keep+1),
+			added[0].String(), s.log[keep].describe(), added[0].describe())
 		keep, added = len(s.log), added[min(len(added), len(s.log)-keep):]
 	case !s.dropSuffix && hasConflict && end < len(s.log):
 		fx.Why("drop-suffix", itoa(keep+1), s.log[end:].String(), s.log[end:].describe())

@@ -12,7 +12,11 @@ import (
 func (c *cluster) progressNeeds() []engine.Need {
 	return []engine.Need{
 		{ID: "majority", Statement: "A majority of the members must be up.", Missing: c.missingMajority},
-		{ID: "leader", Statement: "A leader must reach a majority. If there is none, a server whose log is at least as up-to-date as those of a majority must start an election.", Missing: c.missingLeader},
+		{
+			ID:        "leader",
+			Statement: "A leader must reach a majority. If there is none, a server whose log is at least as up-to-date as those of a majority must start an election.",
+			Missing:   c.missingLeader,
+		},
 	}
 }
 
@@ -45,7 +49,8 @@ func (c *cluster) missingMajority(w *engine.World) []string {
 	if latest.hasQuorum(up) {
 		return nil
 	}
-	return []string{fmt.Sprintf("no majority is up, only %d of %d (down: %s)", (latest.config & up).Size(), latest.config.Size(), c.servers.Names(latest.config&^up))}
+	return []string{fmt.Sprintf("no majority is up, only %d of %d (down: %s)",
+		(latest.config & up).Size(), latest.config.Size(), c.servers.Names(latest.config&^up))}
 }
 
 // missingLeader reports each leader that cannot reach a majority or, if there is no leader, which
@@ -68,7 +73,8 @@ func (c *cluster) missingLeader(w *engine.World) []string {
 		case s.role == leader:
 			leaders++
 			if !s.hasQuorum(reach) {
-				out = append(out, fmt.Sprintf("the leader of term %d, %s, is in a minority and cannot commit: it does not reach %s", s.term, id, c.servers.Names(s.config&^reach)))
+				out = append(out, fmt.Sprintf("the leader of term %d, %s, is in a minority and cannot commit: it does not reach %s",
+					s.term, id, c.servers.Names(s.config&^reach)))
 			}
 		}
 	}

@@ -23,7 +23,8 @@ func (s *server) faultyExplainsPreVote(from engine.NodeID, m requestVote, grante
 	case granted && s.isBoundByVote(from):
 		fx.Why("pre-vote-free", string(from), itoa(m.term), string(s.votedFor), itoa(s.term))
 	case granted && !s.acceptsLog(m.lastLog):
-		fx.Why("pre-vote-log", string(from), itoa(m.term), m.lastLog.describeLogEnd(), s.lastLogID().describeLogEnd(), compareLogEnds(from, m.lastLog, s.id, s.lastLogID()))
+		fx.Why("pre-vote-log", string(from), itoa(m.term), m.lastLog.describeLogEnd(),
+			s.lastLogID().describeLogEnd(), compareLogEnds(from, m.lastLog, s.id, s.lastLogID()))
 	default:
 		return false
 	}

@@ -67,7 +67,8 @@ type appendEntries struct {
 func (appendEntries) Kind() string  { return "append" }
 func (m appendEntries) Key() string { return itoa(m.term) }
 func (m appendEntries) Text() string {
-	return "after " + itoa(m.prevLog.index) + " of term " + itoa(m.prevLog.term) + ": " + m.entries.String() + ", committed " + itoa(m.leaderCommit)
+	return "after " + itoa(m.prevLog.index) + " of term " + itoa(m.prevLog.term) +
+		": " + m.entries.String() + ", committed " + itoa(m.leaderCommit)
 }
 
 // appendEntriesReply reports that the follower's log matches up to index or, if rejected, that it
@@ -106,7 +107,8 @@ type installSnapshot struct {
 func (installSnapshot) Kind() string  { return "snapshot" }
 func (m installSnapshot) Key() string { return itoa(m.term) }
 func (m installSnapshot) Text() string {
-	return fmt.Sprintf("up to %d of term %d, checksum %08x", m.snapshot.index, m.covers.lastEntryID().term, m.snapshot.checksum) + m.snapshot.describeSkew()
+	return fmt.Sprintf("up to %d of term %d, checksum %08x", m.snapshot.index, m.covers.lastEntryID().term, m.snapshot.checksum) +
+		m.snapshot.describeSkew()
 }
 
 // confirmLeader is the heartbeat with which a leader checks that it still leads before it answers a

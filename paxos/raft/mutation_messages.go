@@ -160,10 +160,14 @@ func installSnapshotFields() []messageField {
 
 func clientRequestFields() []messageField {
 	isOneOf := func(name string, ops ...string) messageField {
-		return computedField(name, formula.Bool, func(_ *server, m clientRequest) int { return formula.FromBool(slices.Contains(ops, m.op)) }, nil)
+		return computedField(name, formula.Bool,
+			func(_ *server, m clientRequest) int { return formula.FromBool(slices.Contains(ops, m.op)) }, nil)
 	}
 	return []messageField{
-		isOneOf("read", opRead, opGet, opOwn), isOneOf("add", opAdd, opAddLearner, opPromote), isOneOf("remove", opRemove), isOneOf("transfer", opTransfer),
+		isOneOf("read", opRead, opGet, opOwn),
+		isOneOf("add", opAdd, opAddLearner, opPromote),
+		isOneOf("remove", opRemove),
+		isOneOf("transfer", opTransfer),
 		computedField("server", formula.Set, func(s *server, m clientRequest) int { return int(s.servers.Bit(engine.NodeID(m.args))) }, nil),
 	}
 }

@@ -46,7 +46,8 @@ func (s server) stepMutated(in engine.Input, fx *engine.Effects) (_ server, rese
 		return s, false
 	}
 	name := handlerName(in)
-	st := &mutatedStep{fx: fx, event: slices.IndexFunc(sites, func(at site) bool { return at.name == name }), from: in.From, body: in.Body, old: s}
+	isNamed := func(at site) bool { return at.name == name }
+	st := &mutatedStep{fx: fx, event: slices.IndexFunc(sites, isNamed), from: in.From, body: in.Body, old: s}
 	if in.Kind != engine.Crash {
 		st.extras = s.mutantState().extras
 	}

@@ -140,7 +140,8 @@ func compareLogEnds(a engine.NodeID, aEnd entryID, b engine.NodeID, bEnd entryID
 	case aEnd.term != bEnd.term:
 		return first + " log ends in term " + itoa(aEnd.term) + ", and " + second + " in term " + itoa(bEnd.term)
 	}
-	return "Both logs end in term " + itoa(aEnd.term) + ", " + first + " at index " + itoa(aEnd.index) + " and " + second + " at index " + itoa(bEnd.index)
+	return "Both logs end in term " + itoa(aEnd.term) + ", " + first +
+		" at index " + itoa(aEnd.index) + " and " + second + " at index " + itoa(bEnd.index)
 }
 
 // describeCall returns "put(fruit, pear)", without the IDs that the client adds.

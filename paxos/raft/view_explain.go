@@ -53,7 +53,8 @@ func (s *server) explainVoteTaken(from engine.NodeID, fx *engine.Effects) {
 func (s *server) explainCandidateBehind(from engine.NodeID, last entryID, fx *engine.Effects) {
 	if fx.Explaining() {
 		own := s.lastLogID()
-		fx.Why("up-to-date", string(from), last.describeLogEnd(), own.describeLogEnd(), compareLogEnds(from, last, s.id, own), last.formatComparison(own))
+		fx.Why("up-to-date", string(from), last.describeLogEnd(), own.describeLogEnd(),
+			compareLogEnds(from, last, s.id, own), last.formatComparison(own))
 	}
 }
 
@@ -117,7 +118,8 @@ func (s *server) explainMismatch(from engine.NodeID, m appendEntries, fx *engine
 	if previous.index <= len(s.log) {
 		short = "log term " + itoa(s.log.termAt(previous.index)) + " ≠ " + itoa(previous.term)
 	}
-	fx.Why("check-previous", string(from), itoa(previous.index), itoa(previous.term), s.logText(), s.describeEntryAt(previous.index), short, itoa(m.term))
+	fx.Why("check-previous", string(from), itoa(previous.index), itoa(previous.term),
+		s.logText(), s.describeEntryAt(previous.index), short, itoa(m.term))
 }
 
 // describeEntryAt completes a sentence that begins with the server's name, on its log at index.

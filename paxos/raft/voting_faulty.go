@@ -53,7 +53,8 @@ func (s *server) faultyCompareLogs(from engine.NodeID, last entryID, fx *engine.
 		fx.Why("worse-log", string(from), last.describeLogEnd(), s.lastLogID().describeLogEnd(), compareLogEnds(from, last, s.id, s.lastLogID()))
 		return true, true
 	case last.isUpToDate(s.lastLogID()):
-		fx.Why("accept-shorter-log", string(from), last.describeLogEnd(), s.lastLogID().describeLogEnd(), compareLogEnds(from, last, s.id, s.lastLogID()))
+		fx.Why("accept-shorter-log", string(from), last.describeLogEnd(),
+			s.lastLogID().describeLogEnd(), compareLogEnds(from, last, s.id, s.lastLogID()))
 		return false, true
 	}
 	return false, false

@@ -17,7 +17,12 @@ func registerWorkload() *workload {
 		ops: []operation{
 			{name: "read", help: "read a key", fields: []string{"key"}, resultField: "value", missResult: "nothing"},
 			{name: "write", help: "write a value", fields: []string{"key", "value"}},
-			{name: "cas", help: "compare and set: replace a key's value if it is the expected one", fields: []string{"key", "from", "to"}, missResult: "no"},
+			{
+				name:       "cas",
+				help:       "compare and set: replace a key's value if it is the expected one",
+				fields:     []string{"key", "from", "to"},
+				missResult: "no",
+			},
 		},
 	}
 }

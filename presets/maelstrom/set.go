@@ -12,7 +12,12 @@ import (
 // holds the elements in read_ok.
 func setWorkload(name string, add operation, field string) *workload {
 	calls := []string{"c1 " + add.name + " 1", "c2 " + add.name + " 2", "c1 read", "c2 read"}
-	read := operation{name: "read", help: "read a node's value or, in lin-kv, a key", resultField: field, checkResult: expectJSON[[]any]("a list")}
+	read := operation{
+		name:        "read",
+		help:        "read a node's value or, in lin-kv, a key",
+		resultField: field,
+		checkResult: expectJSON[[]any]("a list"),
+	}
 	return &workload{
 		name: name, ops: []operation{add, read}, checkCalls: calls[:1], menuCalls: calls, valueField: field,
 		final: readEveryNode(add.name, checkFinalSet),

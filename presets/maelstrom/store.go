@@ -100,7 +100,8 @@ func (s kvStore) withView(id engine.NodeID, length int) kvStore {
 		return s
 	}
 	s.views = slices.Clone(s.views)
-	i, known := slices.BinarySearchFunc(s.views, id, func(v nodeView, id engine.NodeID) int { return strings.Compare(string(v.node), string(id)) })
+	compareNode := func(v nodeView, id engine.NodeID) int { return strings.Compare(string(v.node), string(id)) }
+	i, known := slices.BinarySearchFunc(s.views, id, compareNode)
 	if !known {
 		s.views = slices.Insert(s.views, i, nodeView{node: id})
 	}

@@ -85,7 +85,8 @@ func attempt(calls ...string) stage { return stage{calls: calls} }
 func (l *trialList) addAvailabilityTrials(first, second []string) {
 	l.add("one request", 3, "total", succeed(first[0]))
 	l.add("several requests", 3, "total", succeed(first[0]), succeed(first[1]), succeed(second...))
-	l.add("one node is cut off", 3, "total", stage{calls: first, need: everyCall, isolated: "n1"}, stage{calls: second, need: everyCall, isolated: "n1"})
+	l.add("one node is cut off", 3, "total",
+		stage{calls: first, need: everyCall, isolated: "n1"}, stage{calls: second, need: everyCall, isolated: "n1"})
 }
 
 // addReplicationTrials adds the trials for workloads whose updates must reach all nodes.
@@ -107,9 +108,12 @@ func (l *trialList) addReplicationTrials(one, two string) {
 // addLogTrials adds the trials for kafka, which Gossip Glomers runs without faults.
 func (l *trialList) addLogTrials() {
 	polls := succeed("c1 poll 1 0", "c2 poll 1 0", "c3 poll 2 0")
-	l.add("one request after another", 3, "total", succeed("c1 send 1 7"), succeed("c2 send 1 8"), succeed("c3 send 2 9"), succeed("c1 send 1 10"), polls,
-		succeed("c1 poll 1 1", "c2 poll 1 2"), succeed("c1 commit_offsets 1 1"), succeed("c1 list_committed_offsets 1", "c2 list_committed_offsets 1"))
-	l.add("all clients at once", 3, "total", succeed("c1 send 1 7", "c2 send 1 8", "c3 send 1 9"), succeed("c1 send 1 10", "c2 poll 1 0", "c3 send 2 11"), polls)
+	l.add("one request after another", 3, "total", succeed("c1 send 1 7"),
+		succeed("c2 send 1 8"), succeed("c3 send 2 9"), succeed("c1 send 1 10"), polls,
+		succeed("c1 poll 1 1", "c2 poll 1 2"), succeed("c1 commit_offsets 1 1"),
+		succeed("c1 list_committed_offsets 1", "c2 list_committed_offsets 1"))
+	l.add("all clients at once", 3, "total", succeed("c1 send 1 7", "c2 send 1 8", "c3 send 1 9"),
+		succeed("c1 send 1 10", "c2 poll 1 0", "c3 send 2 11"), polls)
 }
 
 // addRegisterTrials adds the trials for lin-kv. In most of them a write is interrupted, and then

@@ -67,10 +67,15 @@ type options struct {
 
 func allWorkloads(o options) []*workload {
 	return []*workload{
-		setWorkload("broadcast", operation{name: "broadcast", help: "give a value to a node, which must pass it on to all others", fields: []string{"message"}}, "messages"),
+		setWorkload("broadcast", operation{
+			name:   "broadcast",
+			help:   "give a value to a node, which must pass it on to all others",
+			fields: []string{"message"},
+		}, "messages"),
 		echoWorkload(o),
 		uniqueIDsWorkload(),
-		setWorkload("g-set", operation{name: "add", help: "add an element to the set, or a number to the counter", fields: []string{"element"}}, "value"),
+		setWorkload("g-set",
+			operation{name: "add", help: "add an element to the set, or a number to the counter", fields: []string{"element"}}, "value"),
 		counterWorkload("g-counter", "2"),
 		registerWorkload(),
 		counterWorkload("pn-counter", "-2"),

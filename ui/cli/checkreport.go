@@ -138,7 +138,9 @@ func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPl
 const maxRowsBelowVerdict = 18
 
 // printAnswerJSON prints the result of a search and of its follow-up searches as one JSON document.
-func (a *app) printAnswerJSON(ctx context.Context, answer modelcheck.Answer, r *explore.Report, plan *searchPlan, outcome *searchOutcome, sf *searchFlags) error {
+func (a *app) printAnswerJSON(
+	ctx context.Context, answer modelcheck.Answer, r *explore.Report, plan *searchPlan, outcome *searchOutcome, sf *searchFlags,
+) error {
 	doc := newChecked(r, answer, plan.query, outcome.run)
 	doc.Settings = formatSettings(plan.world.System())
 	doc.addAssumptions(plan.world)
@@ -204,10 +206,12 @@ func adviseOnFlags(r *explore.Report, plan *searchPlan, sf *searchFlags) (lines 
 		lines = append(lines, "--rpc makes the search much smaller, but omits runs in which a reply is late.")
 	}
 	if plan.isAtMark {
-		lines = append(lines, fmt.Sprintf("The search started at the file's mark '%s', after step %d. To start before it, add --at 0.", checkMark, plan.at.Step))
+		lines = append(lines,
+			fmt.Sprintf("The search started at the file's mark '%s', after step %d. To start before it, add --at 0.", checkMark, plan.at.Step))
 	}
 	if plan.skippedSteps > 0 {
-		lines = append(lines, fmt.Sprintf("The search started before the file's %s. To start after them, add --at end.", prose.Count(plan.skippedSteps, "step", "steps")))
+		lines = append(lines, fmt.Sprintf("The search started before the file's %s. To start after them, add --at end.",
+			prose.Count(plan.skippedSteps, "step", "steps")))
 	}
 
 	return lines
@@ -234,10 +238,12 @@ func (p *searchPlan) scriptNotes(r *explore.Report, sf *searchFlags) (lines []st
 		lines = append(lines, note)
 	}
 	if len(p.scriptCalls) > 0 {
-		lines = append(lines, "The header lists no calls, so the search uses the script's first: "+prose.JoinFunc(p.scriptCalls, ", ", engine.Choice.Line)+".")
+		lines = append(lines,
+			"The header lists no calls, so the search uses the script's first: "+prose.JoinFunc(p.scriptCalls, ", ", engine.Choice.Line)+".")
 	}
 	if len(p.replacedCalls) > 0 {
-		lines = append(lines, "--call replaces the default calls, so the search is without: "+prose.JoinFunc(p.replacedCalls, ", ", engine.Choice.Line)+".")
+		lines = append(lines,
+			"--call replaces the default calls, so the search is without: "+prose.JoinFunc(p.replacedCalls, ", ", engine.Choice.Line)+".")
 	}
 	return lines
 }
@@ -277,7 +283,8 @@ const stepIndent = 6
 // formatRun numbers the steps of the run in r. Each step has one or more lines.
 func formatRun(r *explore.Report, steps [][]string) (lines []string) {
 	if dups := len(steps) - len(r.Trace); dups > 0 {
-		lines = append(lines, fmt.Sprintf("The run below adds %s, because it delivers a message more than once.", prose.Count(dups, "dup step", "dup steps")))
+		lines = append(lines,
+			fmt.Sprintf("The run below adds %s, because it delivers a message more than once.", prose.Count(dups, "dup step", "dup steps")))
 	}
 
 	indent := strings.Repeat(" ", stepIndent)
@@ -309,10 +316,32 @@ func (c *Checked) addSensitivity(h modelcheck.Sensitivity, sf *searchFlags) {
 // newChecked converts a search report to its JSON document.
 func newChecked(r *explore.Report, answer modelcheck.Answer, about modelcheck.About, run []engine.Choice) Checked {
 	c := Checked{
-		Synod: transcript.FormatVersion, Question: answer.Question, Answer: answerWord(r, about), Text: answer.Short, Bounds: answer.Bounds, Notes: answer.More, Goal: about.Goal, Why: r.Why, Against: answer.Against,
-		Network: r.Network.String(), Exhausted: r.Exhausted, StoppedBy: r.Stopped, Worlds: r.States, Steps: r.Steps,
-		Depth: r.Depth, Whole: r.Whole, Largest: r.Largest, Workers: r.Workers, Odds: r.Collision(),
-		Reduced: nonNilCopy(r.Reduced), Misfits: r.Misfits, Reached: nonNilCopy(r.Held), Never: nonNilCopy(r.Never), Idle: nonNilCopy(r.Idle), Length: r.Length, Trace: choiceLines(run),
+		Synod:     transcript.FormatVersion,
+		Question:  answer.Question,
+		Answer:    answerWord(r, about),
+		Text:      answer.Short,
+		Bounds:    answer.Bounds,
+		Notes:     answer.More,
+		Goal:      about.Goal,
+		Why:       r.Why,
+		Against:   answer.Against,
+		Network:   r.Network.String(),
+		Exhausted: r.Exhausted,
+		StoppedBy: r.Stopped,
+		Worlds:    r.States,
+		Steps:     r.Steps,
+		Depth:     r.Depth,
+		Whole:     r.Whole,
+		Largest:   r.Largest,
+		Workers:   r.Workers,
+		Odds:      r.Collision(),
+		Reduced:   nonNilCopy(r.Reduced),
+		Misfits:   r.Misfits,
+		Reached:   nonNilCopy(r.Held),
+		Never:     nonNilCopy(r.Never),
+		Idle:      nonNilCopy(r.Idle),
+		Length:    r.Length,
+		Trace:     choiceLines(run),
 	}
 	c.Untested = r.Exhausted && r.Broken == nil && r.Vacuous()
 	switch {

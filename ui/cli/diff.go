@@ -96,7 +96,8 @@ func describeDivergence(names []string, lines [2][]*timeline.Point) string {
 	case f != nil && f.Left.Parent == nil:
 		return "They differ from the start."
 	case f != nil && f.Left.Step <= n:
-		return fmt.Sprintf("They differ from step %d on.\n  %s: %s\n  %s: %s", f.Left.Step, names[0], f.Left.Choice.Line(), names[1], f.Right.Choice.Line())
+		return fmt.Sprintf("They differ from step %d on.\n  %s: %s\n  %s: %s",
+			f.Left.Step, names[0], f.Left.Choice.Line(), names[1], f.Right.Choice.Line())
 	case len(lines[0]) > n+1:
 		return fmt.Sprintf("After step %d only %s continues.", n, names[0])
 	}

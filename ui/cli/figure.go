@@ -72,7 +72,8 @@ func (e *exportFlags) checkFigureFlags(fm *clip.Format) error {
 	case e.theme != "dark" && e.theme != "light":
 		return usageErrorf("--theme %s: a figure is light or dark", e.theme)
 	}
-	return cmp.Or(e.rejectFlags("the size of a figure follows from its content", "size", "links"), e.rejectFlags("a figure is not animated", "speed", "no-hold"))
+	return cmp.Or(e.rejectFlags("the size of a figure follows from its content", "size", "links"),
+		e.rejectFlags("a figure is not animated", "speed", "no-hold"))
 }
 
 func (e *exportFlags) drawsSequenceFigure() bool {

@@ -33,7 +33,8 @@ func (a *app) gradeCommand() *cobra.Command {
 	programs := &programGradeFlags{trace: outputFile{option: "--trace"}}
 	trace := &programs.trace
 	var cmd *cobra.Command
-	cmd = newCommand("grade [EXERCISE RUN|FOLDER... | WORKLOAD FOLDER... -- COMMAND...] [--csv | --json] [--trace FILE] [--nodes N] [--isolation LEVEL] [--seed N] [--runs N] [--timeout TIME]", noArgsOrAtLeast(2), func(args []string) error {
+	const usage = "grade [EXERCISE RUN|FOLDER... | WORKLOAD FOLDER... -- COMMAND...] [--csv | --json] [--trace FILE] [--nodes N] [--isolation LEVEL] [--seed N] [--runs N] [--timeout TIME]"
+	cmd = newCommand(usage, noArgsOrAtLeast(2), func(args []string) error {
 		dash := cmd.ArgsLenAtDash()
 		switch {
 		case asCSV && asJSON:

@@ -174,8 +174,9 @@ func (a *app) printCSV(c *classReport) error {
 	if c.programs {
 		columns++
 	}
-	w.UseCRLF = true                                                                                               // as RFC 4180 requires
-	_ = w.Write([]string{"file", "solved", "steps", "par", "not_allowed", "problem", "equal", "breaks"}[:columns]) // writing to a buffer cannot fail
+	w.UseCRLF = true // as RFC 4180 requires
+	// Writing to a buffer cannot fail.
+	_ = w.Write([]string{"file", "solved", "steps", "par", "not_allowed", "problem", "equal", "breaks"}[:columns])
 	for _, d := range c.Runs {
 		solved, steps := "no", fmt.Sprint(d.Steps)
 		if d.Solved {
@@ -184,7 +185,11 @@ func (a *app) printCSV(c *classReport) error {
 		if d.Problem != "" {
 			solved, steps = "", ""
 		}
-		_ = w.Write([]string{escapeFormula(d.Run), solved, steps, blankIfZero(d.Par), escapeFormula(d.Beyond), escapeFormula(d.Problem), blankIfZero(d.Equal), escapeFormula(d.Breaks)}[:columns])
+		cells := []string{
+			escapeFormula(d.Run), solved, steps, blankIfZero(d.Par), escapeFormula(d.Beyond),
+			escapeFormula(d.Problem), blankIfZero(d.Equal), escapeFormula(d.Breaks),
+		}
+		_ = w.Write(cells[:columns])
 	}
 	w.Flush()
 	if strings.ContainsFunc(text.String(), func(r rune) bool { return r > unicode.MaxASCII }) {

@@ -27,7 +27,8 @@ func (a *app) handoutCommand() *cobra.Command {
 	var exercise, blank bool
 	var to outputFile
 	var beside string
-	cmd := newCommand("handout LESSON|NAME|FILE|PLAYLIST [--no-answers] [--exercise] [--beside WHAT] [-o OUT]", cobra.ExactArgs(1), func(args []string) error {
+	const usage = "handout LESSON|NAME|FILE|PLAYLIST [--no-answers] [--exercise] [--beside WHAT] [-o OUT]"
+	cmd := newCommand(usage, cobra.ExactArgs(1), func(args []string) error {
 		switch {
 		case exercise && beside != "":
 			return usageErrorf("--beside cannot be combined with --exercise, which prints one file")

@@ -58,7 +58,9 @@ func resolveSiteURL(e *exportFlags) (string, error) {
 
 // exportLink writes the URL that opens a run in the web app.
 func (a *app) exportLink(arg string, e *exportFlags) error {
-	if err := e.rejectFlags("a link contains the whole run; synod trim cuts it", "steps", "size", "layout", "theme", "speed", "no-hold", "font", "play", "bare", "view", "messages"); err != nil {
+	reason := "a link contains the whole run; synod trim cuts it"
+	inapplicable := []string{"steps", "size", "layout", "theme", "speed", "no-hold", "font", "play", "bare", "view", "messages"}
+	if err := e.rejectFlags(reason, inapplicable...); err != nil {
 		return err
 	}
 	page, err := resolveSiteURL(e)

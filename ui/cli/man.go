@@ -32,7 +32,8 @@ type manPage struct{ strings.Builder }
 func renderManPage(cmd *cobra.Command) string {
 	var p manPage
 	name := strings.ReplaceAll(cmd.CommandPath(), " ", "-")
-	fmt.Fprintf(&p, ".TH \"%s\" \"1\" \"%s\" \"synod %s\" \"synod\"\n.nh\n.ad l\n", strings.ToUpper(name), buildTime().UTC().Format(time.DateOnly), escapeRoff(versionString()))
+	fmt.Fprintf(&p, ".TH \"%s\" \"1\" \"%s\" \"synod %s\" \"synod\"\n.nh\n.ad l\n",
+		strings.ToUpper(name), buildTime().UTC().Format(time.DateOnly), escapeRoff(versionString()))
 	fmt.Fprintf(&p, ".SH NAME\n%s \\- %s\n.SH SYNOPSIS\n", name, escapeRoff(cmd.Short))
 	p.writeSynopsis(cmd)
 	p.writeCommand(cmd, func(title string) string { return ".SH " + strings.ToUpper(title) })
@@ -166,7 +167,10 @@ func environmentEntries() (entries [][2]string) {
 		entries = append(entries, [2]string{s.Variable(), text + "."})
 	}
 	return append(entries, [][2]string{
-		{"COLORFGBG", "The terminal's colours, for the theme auto if the terminal does not report them. Without either, synod paints a dark background."},
+		{
+			"COLORFGBG",
+			"The terminal's colours, for the theme auto if the terminal does not report them. Without either, synod paints a dark background.",
+		},
 		{"LC_ALL, LC_CTYPE, LANG", "A character set other than UTF-8 makes --ascii the default on the screen."},
 		{"RUNEWIDTH_EASTASIAN", "1 says that characters of ambiguous width are wide, and makes the screen draw its symbols in ASCII."},
 		{"NO_COLOR", "Turns colours off."},

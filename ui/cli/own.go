@@ -32,9 +32,11 @@ func (o *ownFlags) addTo(cmd *cobra.Command) {
 	f := cmd.PersistentFlags()
 	f.IntVar(&o.nodes, "nodes", 3, "the number of nodes; each is a process of the program")
 	f.IntVar(&o.clients, "clients", 2, "the number of clients; c1 sends to n0, c2 to n1")
-	f.StringVar(&o.workload, "workload", "broadcast", "the clients' requests and the properties to check: "+strings.Join(maelstrom.Workloads(), ", "))
+	f.StringVar(&o.workload, "workload", "broadcast",
+		"the clients' requests and the properties to check: "+strings.Join(maelstrom.Workloads(), ", "))
 	f.StringVar(&o.topology, "topology", "total", "the topology that is sent to broadcast nodes: "+strings.Join(ownChoices("topology"), ", "))
-	f.StringVar(&o.service, "service", "", "the Maelstrom service to provide: "+strings.Join(ownChoices("service"), ", ")+";\nby default, seq-kv for counters, and all for kafka and txn-rw-register")
+	f.StringVar(&o.service, "service", "", "the Maelstrom service to provide: "+strings.Join(ownChoices("service"), ", ")+
+		";\nby default, seq-kv for counters, and all for kafka and txn-rw-register")
 	f.StringVar(&o.isolation, "isolation", "read-committed", isolationHelp)
 	f.BoolVar(&o.clientTimeouts, "client-timeouts", false, "let requests time out, with a step such as 'fire c1 timeout'")
 	completeWords(cmd, "workload", maelstrom.Workloads())
@@ -95,7 +97,8 @@ func (a *app) ownCommand() *cobra.Command {
 	t := findHelpTopic("own")
 	cmd.Use, cmd.Short, cmd.Long, cmd.Example = "own [open|run|check|walk] [FILE] [flags] -- COMMAND...", t.short, t.long, t.example
 	o.addTo(cmd)
-	cmd.Flags().BoolVar(&o.overlay, "go-overlay", false, "print the build overlay that gives a Go program synod's virtual clock:\ngo build -overlay $(synod own --go-overlay)")
+	cmd.Flags().BoolVar(&o.overlay, "go-overlay", false,
+		"print the build overlay that gives a Go program synod's virtual clock:\ngo build -overlay $(synod own --go-overlay)")
 	for _, sub := range []*cobra.Command{a.openCommand(), a.runCommand(), a.checkCommand(), a.walkCommand()} {
 		name, _, _ := strings.Cut(sub.Use, " ")
 		sub.Use = name + " [FILE] [flags] -- COMMAND..."

@@ -53,7 +53,8 @@ func (a *app) searchAgain(o stress.Options, reason string) error {
 	case err != nil:
 		return fmt.Errorf("a new search failed: %w", err)
 	case found.Finding != nil:
-		return fmt.Errorf("a new search violates %s: %s; synod own walk --trace FILE saves a counterexample", found.Finding.Property.ID, found.Finding.Why)
+		return fmt.Errorf("a new search violates %s: %s; synod own walk --trace FILE saves a counterexample",
+			found.Finding.Property.ID, found.Finding.Why)
 	case found.Undecided("") != "":
 		return fmt.Errorf("in a new search, %s", found.Undecided(""))
 	}

@@ -33,7 +33,8 @@ func (a *app) practiceCommand() *cobra.Command {
 	var format string
 	var to outputFile
 	var cmd *cobra.Command
-	cmd = newCommand("practice raft|paxos|history|clocks|vectors|quorum [--seed N] [--count N] [--format moodle|latex|markdown] [-o OUT] [--plain]", cobra.ExactArgs(1), func(args []string) error {
+	const usage = "practice raft|paxos|history|clocks|vectors|quorum [--seed N] [--count N] [--format moodle|latex|markdown] [-o OUT] [--plain]"
+	cmd = newCommand(usage, cobra.ExactArgs(1), func(args []string) error {
 		kind, err := parseProblemKind(args[0])
 		switch {
 		case err != nil:
@@ -57,8 +58,10 @@ func (a *app) practiceCommand() *cobra.Command {
 		return a.runScreen(nil, "")
 	})
 	cmd.Flags().Uint64Var(&seed, "seed", 0, "random seed; the same seed gives the same problems; by default a new one")
-	cmd.Flags().IntVar(&count, "count", 0, fmt.Sprintf("number of problems; by default %d in an export, otherwise unlimited", defaultExportCount))
-	cmd.Flags().StringVarP(&format, "format", "f", "", "export the problems with their answers: "+joinCommas(practiceFormatNames())+"; by default inferred from the extension of -o")
+	cmd.Flags().IntVar(&count, "count", 0,
+		fmt.Sprintf("number of problems; by default %d in an export, otherwise unlimited", defaultExportCount))
+	cmd.Flags().StringVarP(&format, "format", "f", "",
+		"export the problems with their answers: "+joinCommas(practiceFormatNames())+"; by default inferred from the extension of -o")
 	to.addFlags(cmd)
 	completeWords(cmd, "format", practiceFormatNames())
 	a.addPlainFlag(cmd)
@@ -83,7 +86,8 @@ func (a *app) exportPractice(series *practice.Series, count int, format string, 
 	case i < 0 && format != "":
 		return usageErrorf("there is no format '%s'; expected one of %s", format, joinCommas(practiceFormatNames()))
 	case i < 0:
-		return usageErrorf("missing format; add --format with one of %s, or give -o a name that ends in .xml, .tex or .md", joinCommas(practiceFormatNames()))
+		return usageErrorf("missing format; add --format with one of %s, or give -o a name that ends in .xml, .tex or .md",
+			joinCommas(practiceFormatNames()))
 	case count == 0:
 		count = defaultExportCount
 	}

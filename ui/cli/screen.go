@@ -109,12 +109,36 @@ func (a *app) runScreen(s *script.Script, name string) error {
 	defer end()
 
 	options := a.withSymbols(tui.Options{
-		Open: s, Name: name, At: f.at, Say: a.lastWarning, Program: "synod " + versionString(), Replay: f.replay, Speed: f.speed,
-		Beside: f.beside, NoRecord: f.noRecord, NoColor: colourDisabled(),
-		NoMouse: f.noMouse, Motion: !f.noMotion, Layout: f.layout, Playlist: f.playlist, Scene: f.scene, Theme: f.theme, Colours: f.userTheme, Keys: f.keys, First: true, Item: f.startItem, Lecture: lecture, Site: f.site,
-		Source: f.source, Practice: f.practice, Play: f.play, NoHold: f.noHold, BoxLinks: f.links == "box", Recorded: a.reportRecording,
-		Shown: f.shown,
-		Warn:  func(text string) { fmt.Fprintln(a.errs, a.sanitize(text)) },
+		Open:     s,
+		Name:     name,
+		At:       f.at,
+		Say:      a.lastWarning,
+		Program:  "synod " + versionString(),
+		Replay:   f.replay,
+		Speed:    f.speed,
+		Beside:   f.beside,
+		NoRecord: f.noRecord,
+		NoColor:  colourDisabled(),
+		NoMouse:  f.noMouse,
+		Motion:   !f.noMotion,
+		Layout:   f.layout,
+		Playlist: f.playlist,
+		Scene:    f.scene,
+		Theme:    f.theme,
+		Colours:  f.userTheme,
+		Keys:     f.keys,
+		First:    true,
+		Item:     f.startItem,
+		Lecture:  lecture,
+		Site:     f.site,
+		Source:   f.source,
+		Practice: f.practice,
+		Play:     f.play,
+		NoHold:   f.noHold,
+		BoxLinks: f.links == "box",
+		Recorded: a.reportRecording,
+		Shown:    f.shown,
+		Warn:     func(text string) { fmt.Fprintln(a.errs, a.sanitize(text)) },
 	})
 	options.Opened = collectRarely() // playing a long recording leaves much garbage
 	return tui.Run(options)
@@ -409,7 +433,8 @@ func (a *app) listRecordings() error {
 func (a *app) replayCommand() *cobra.Command {
 	var beside string
 	var last bool
-	cmd := newCommand("replay [NAME|FILE|FILE@STEP|-] [--last] [--speed X] [--beside WHAT] [--labels NAME] [--go-on]", cobra.MaximumNArgs(1), func(args []string) error {
+	const usage = "replay [NAME|FILE|FILE@STEP|-] [--last] [--speed X] [--beside WHAT] [--labels NAME] [--go-on]"
+	cmd := newCommand(usage, cobra.MaximumNArgs(1), func(args []string) error {
 		if len(args) == 0 && !last {
 			return a.listRecordings()
 		}

@@ -30,7 +30,8 @@ func (a *app) shrinkCommand() *cobra.Command {
 		}
 		return cobra.ExactArgs(1)(cmd, args)
 	}
-	cmd := newCommand("shrink NAME|FILE|- [--keep EXPR] [--at WHERE] [--timeout D] [-o OUT] [-- COMMAND...]", oneSource, func(args []string) error {
+	const usage = "shrink NAME|FILE|- [--keep EXPR] [--at WHERE] [--timeout D] [-o OUT] [-- COMMAND...]"
+	cmd := newCommand(usage, oneSource, func(args []string) error {
 		if sf.at == "" {
 			sf.at = "end"
 		}

@@ -31,7 +31,8 @@ func (a *app) watchAddressSpace() {
 			if left, _ := modelcheck.Space(); left > addressSpaceReserve {
 				continue
 			}
-			a.warnf("this needs more memory than the %s MB that ulimit -v allows; raise the limit or use a shorter run", narrate.FormatCount(int(limit>>20)))
+			a.warnf("this needs more memory than the %s MB that ulimit -v allows; raise the limit or use a shorter run",
+				narrate.FormatCount(int(limit>>20)))
 			if self, err := os.FindProcess(os.Getpid()); err != nil || self.Signal(syscall.SIGTERM) != nil {
 				os.Exit(exitFailure)
 			}

@@ -31,7 +31,8 @@ type solveFlags struct {
 
 func (a *app) solveCommand() *cobra.Command {
 	f := &solveFlags{trace: outputFile{option: "--trace"}}
-	cmd := newCommand("solve FILE|- [--kind KIND] [--json] [--trace OUT] [--open] [--witness NAME]", cobra.ExactArgs(1), func(args []string) error {
+	const usage = "solve FILE|- [--kind KIND] [--json] [--trace OUT] [--open] [--witness NAME]"
+	cmd := newCommand(usage, cobra.ExactArgs(1), func(args []string) error {
 		switch {
 		case f.open && f.json:
 			return usageErrorf("--open and --json cannot be combined")
@@ -59,7 +60,8 @@ func (a *app) solveCommand() *cobra.Command {
 	cmd.Flags().StringVar(&f.witness, "witness", "", "only this witness run; the answer lists their names")
 	f.trace.addForceFlag(cmd)
 	completeWords(cmd, "kind", problemKindNames())
-	completeWords(cmd, "witness", []string{witness.Occurs, witness.RuleOff, witness.Overwrite, witness.Chosen, witness.Free, witness.StaleRead, witness.SplitWrites})
+	completeWords(cmd, "witness",
+		[]string{witness.Occurs, witness.RuleOff, witness.Overwrite, witness.Chosen, witness.Free, witness.StaleRead, witness.SplitWrites})
 	a.addPlainFlag(cmd)
 	a.addScreenFlags(cmd)
 	return cmd

@@ -47,20 +47,36 @@ var extensionFiles = []struct {
 	{grammarFile, textMateGrammar},
 	{"package.json", func() any {
 		return jsonObject{
-			"name": "synod", "displayName": "synod", "description": "Runs of Paxos and quorum replication: .synod files", "version": "1.0.0", "publisher": "synod", "license": "MIT",
-			"engines": jsonObject{"vscode": "^1.50.0"}, "categories": []string{"Programming Languages"},
+			"name":        "synod",
+			"displayName": "synod",
+			"description": "Runs of Paxos and quorum replication: .synod files",
+			"version":     "1.0.0",
+			"publisher":   "synod",
+			"license":     "MIT",
+			"engines":     jsonObject{"vscode": "^1.50.0"},
+			"categories":  []string{"Programming Languages"},
 			"contributes": jsonObject{
-				"languages": []jsonObject{{"id": "synod", "aliases": []string{"synod"}, "extensions": []string{".synod"}, "configuration": "./language-configuration.json"}},
-				"grammars":  []jsonObject{{"language": "synod", "scopeName": "source.synod", "path": "./" + grammarFile}},
+				"languages": []jsonObject{{
+					"id":            "synod",
+					"aliases":       []string{"synod"},
+					"extensions":    []string{".synod"},
+					"configuration": "./language-configuration.json",
+				}},
+				"grammars": []jsonObject{{"language": "synod", "scopeName": "source.synod", "path": "./" + grammarFile}},
 			},
 		}
 	}},
 	{"language-configuration.json", func() any {
 		pairs := [][]string{{"[", "]"}, {"{", "}"}, {"(", ")"}}
-		enter := jsonObject{"beforeText": `^\s*>\s+\S.*$`, "action": jsonObject{"indent": "none", "appendText": "> "}} // continue narration on the next line
+		// Continue narration on the next line.
+		enter := jsonObject{"beforeText": `^\s*>\s+\S.*$`, "action": jsonObject{"indent": "none", "appendText": "> "}}
 		return jsonObject{
-			"comments": jsonObject{"lineComment": "#"}, "brackets": pairs, "autoClosingPairs": append(pairs, []string{`"`, `"`}), "surroundingPairs": append(pairs, []string{`"`, `"`}),
-			"wordPattern": `[\w.-]+`, "onEnterRules": []jsonObject{enter},
+			"comments":         jsonObject{"lineComment": "#"},
+			"brackets":         pairs,
+			"autoClosingPairs": append(pairs, []string{`"`, `"`}),
+			"surroundingPairs": append(pairs, []string{`"`, `"`}),
+			"wordPattern":      `[\w.-]+`,
+			"onEnterRules":     []jsonObject{enter},
 		}
 	}},
 }

@@ -325,7 +325,9 @@ func (r *repl) runLessonTrial() {
 	if !ok || found.Counterexample == nil {
 		return
 	}
-	err := r.reader.EnterCounterexample(found, func(s *script.Script) (*session.Session, error) { return session.Open(s, presets.Protocols()) })
+	err := r.reader.EnterCounterexample(found, func(s *script.Script) (*session.Session, error) {
+		return session.Open(s, presets.Protocols())
+	})
 	if err != nil {
 		r.refuse("%s", err)
 		return

@@ -34,15 +34,23 @@ func (b *builder) writeFrontPage(out io.Writer) error {
 		ways += wayIn(lessonIndexPage, "Learn", prose.Count(n, "lesson", "lessons"), "One idea at a time, each with questions and an exercise.")
 	}
 	if n := len(b.scenarios); n > 0 {
-		ways += wayIn(scenarioIndexPage, "Browse", prose.Count(n, "scenario", "scenarios"), "Narrated runs to step through: how protocols work, and how they fail.")
+		ways += wayIn(scenarioIndexPage, "Browse", prose.Count(n, "scenario", "scenarios"),
+			"Narrated runs to step through: how protocols work, and how they fail.")
 	}
-	head := fmt.Sprintf("<script src=\"%sstart.js\" data-routes='%s'></script>\n", assetFolder, strings.NewReplacer("&", "&amp;", "'", "&#39;").Replace(string(text)))
-	return b.writeClusterPage(out, page{title: "Paxos, Raft and quorums, one message at a time", body: "front.html", head: head, parts: map[string]string{"ways": ways, "sequels": b.listSequels()}})
+	head := fmt.Sprintf("<script src=\"%sstart.js\" data-routes='%s'></script>\n",
+		assetFolder, strings.NewReplacer("&", "&amp;", "'", "&#39;").Replace(string(text)))
+	return b.writeClusterPage(out, page{
+		title: "Paxos, Raft and quorums, one message at a time",
+		body:  "front.html",
+		head:  head,
+		parts: map[string]string{"ways": ways, "sequels": b.listSequels()},
+	})
 }
 
 // wayIn returns one of the front page's large links.
 func wayIn(address, name, label, about string) string {
-	return fmt.Sprintf("<a href=\"%s\" id=\"%s\"><b>%s</b> <span>%s</span> <small>%s</small></a>\n", address, strings.ToLower(name), name, label, about)
+	return fmt.Sprintf("<a href=\"%s\" id=\"%s\"><b>%s</b> <span>%s</span> <small>%s</small></a>\n",
+		address, strings.ToLower(name), name, label, about)
 }
 
 func (b *builder) writePlayPage(out io.Writer) error {

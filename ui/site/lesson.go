@@ -61,12 +61,18 @@ func (b *builder) writeLessonIndex(out io.Writer) error {
 			fmt.Fprintf(&list, "<li><a href=\"lesson/%s.html\" data-lesson=\"%[1]s\"><b>%s</b><small>%s</small></a></li>\n",
 				l.ID, html.EscapeString(lessonHeading(&l)), html.EscapeString(narrate.Clean(l.Scenes[0].Script.Head.Summary)))
 			if role := roleplay.Find(tracks.CoreRoleAfter(l.ID)); role != nil && len(b.settings.Scenes) == 0 {
-				fmt.Fprintf(&list, "<li><a href=\"all.html?then=%s#%s\"><b>Decide: %s</b><small>%s</small></a></li>\n", tracks.After(l.ID), role.Address(), role.Title, role.Summary)
+				fmt.Fprintf(&list, "<li><a href=\"all.html?then=%s#%s\"><b>Decide: %s</b><small>%s</small></a></li>\n",
+					tracks.After(l.ID), role.Address(), role.Title, role.Summary)
 			}
 		}
 		list.WriteString("</ul>\n")
 	}
-	return b.writePage(out, page{title: "Lessons", body: "lessons.html", scripts: []string{"storage.js", "start.js", "search.js"}, parts: map[string]string{"lessons": list.String(), "sequels": b.listSequels()}})
+	return b.writePage(out, page{
+		title:   "Lessons",
+		body:    "lessons.html",
+		scripts: []string{"storage.js", "start.js", "search.js"},
+		parts:   map[string]string{"lessons": list.String(), "sequels": b.listSequels()},
+	})
 }
 
 // lessonsIn returns the site's lessons that are in a track.
@@ -106,7 +112,14 @@ func (b *builder) writeLesson(out io.Writer, i int) error {
 	if next := b.findSequel(l.ID); next != nil {
 		t.Next, t.Then = next.ID+".html", lessonHeading(next)
 	}
-	return b.writePage(out, page{title: lessonHeading(&l), root: "../", body: "lesson.html", scripts: []string{"storage.js", "program.js", "lesson.js"}, data: t, parts: firstCardParts(t)})
+	return b.writePage(out, page{
+		title:   lessonHeading(&l),
+		root:    "../",
+		body:    "lesson.html",
+		scripts: []string{"storage.js", "program.js", "lesson.js"},
+		data:    t,
+		parts:   firstCardParts(t),
+	})
 }
 
 // firstCardParts returns the template parts that show the first card without JavaScript.

@@ -83,7 +83,11 @@ func (b *builder) scenarioFiles() []File {
 	}
 	files := []File{{scenarioIndexPage, generated.Site(), b.writeScenarioIndex}}
 	for i, s := range b.scenarios {
-		files = append(files, File{"scenario/" + s.name + ".html", generated.Site(), func(out io.Writer) error { return b.writeScenario(out, i) }})
+		files = append(files, File{
+			"scenario/" + s.name + ".html",
+			generated.Site(),
+			func(out io.Writer) error { return b.writeScenario(out, i) },
+		})
 	}
 	return files
 }
@@ -115,10 +119,16 @@ func (b *builder) writeScenarioIndex(out io.Writer) error {
 		if len(families) == 1 || len(b.scenarios) <= maxUnfolded || family == catalog.StartTopic {
 			open = " open"
 		}
-		fmt.Fprintf(&sections, "<details id=\"family%d\"%s><summary><h2>%s</h2> <span>%d</span></summary>\n<ul class=\"list\">\n%s</ul></details>\n",
+		fmt.Fprintf(&sections,
+			"<details id=\"family%d\"%s><summary><h2>%s</h2> <span>%d</span></summary>\n<ul class=\"list\">\n%s</ul></details>\n",
 			firstID+i, open, html.EscapeString(family), strings.Count(lists[family], "\n"), lists[family])
 	}
-	return b.writePage(out, page{title: "Scenarios", body: "scenarios.html", scripts: []string{"search.js"}, parts: map[string]string{"families": sections.String()}})
+	return b.writePage(out, page{
+		title:   "Scenarios",
+		body:    "scenarios.html",
+		scripts: []string{"search.js"},
+		parts:   map[string]string{"families": sections.String()},
+	})
 }
 
 // maxUnfolded is the number of scenarios up to which the index opens with all families unfolded.
@@ -151,14 +161,27 @@ func (b *builder) writeScenario(out io.Writer, i int) error {
 	}
 	parts["uplink"] = `<a class="up" href="../` + scenarioIndexPage + `">All scenarios</a>`
 	parts["terminallink"] = `<a id="program" href="../all.html#` + parts["at"] + `">Terminal view</a>`
-	return b.writePage(out, page{title: s.title(), root: "../", body: "scenario.html", scripts: []string{"scenario.js"}, data: t, parts: parts})
+	return b.writePage(out, page{
+		title:   s.title(),
+		root:    "../",
+		body:    "scenario.html",
+		scripts: []string{"scenario.js"},
+		data:    t,
+		parts:   parts,
+	})
 }
 
 // writeLinkPage writes the page that opens links to runs. The program draws its cards.
 func (b *builder) writeLinkPage(out io.Writer) error {
 	parts := map[string]string{
-		"uplink":       `<a class="up" href="index.html">synod</a>`,
-		"terminallink": `<a id="program" href="all.html#" data-dictionary="` + base64.StdEncoding.EncodeToString([]byte(link.Dictionary)) + `">Terminal view</a>`,
+		"uplink": `<a class="up" href="index.html">synod</a>`,
+		"terminallink": `<a id="program" href="all.html#" data-dictionary="` +
+			base64.StdEncoding.EncodeToString([]byte(link.Dictionary)) + `">Terminal view</a>`,
 	}
-	return b.writePage(out, page{title: "A shared run", body: "scenario.html", scripts: []string{"storage.js", "program.js", "scenario.js"}, parts: parts})
+	return b.writePage(out, page{
+		title:   "A shared run",
+		body:    "scenario.html",
+		scripts: []string{"storage.js", "program.js", "scenario.js"},
+		parts:   parts,
+	})
 }

@@ -17,7 +17,10 @@ import (
 var Carried fs.FS
 
 // sourceParts lists the files and directories that another module needs to build against synod.
-var sourceParts = []string{"go.mod", "go.sum", "LICENSE", "main.go", "main_js.go", "source.go", "source_gen.go", "docs", "engine", "internal", "paxos", "presets", "quorum", "ui"}
+var sourceParts = []string{
+	"go.mod", "go.sum", "LICENSE", "main.go", "main_js.go", "source.go",
+	"source_gen.go", "docs", "engine", "internal", "paxos", "presets", "quorum", "ui",
+}
 
 // testFolders hold only tests and their helpers.
 var testFolders = []string{"ui/apptest", "ui/e2e"}

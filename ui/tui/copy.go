@@ -75,18 +75,24 @@ func completeCopyRequest(prefix string) []string {
 }
 
 func (a *app) promptCopy() tea.Cmd {
-	return a.OpenPrompt(prompt.Prompt{Label: "copy ", Value: "screen", Hint: hintCopy, Complete: completeCopyRequest, Submit: func(line string) prompt.Result {
-		req, problem := parseCopyRequest(line)
-		switch {
-		case problem != "":
-			return prompt.Result{Problem: problem}
-		case req.subject == "link":
-			return a.copyLink(req.file)
-		case slices.Contains(exportedExtensions, clip.Extension(req.file)):
-			return a.startExport(req.file, req.subject)
-		}
-		return a.copyDrawing(req)
-	}})
+	return a.OpenPrompt(prompt.Prompt{
+		Label:    "copy ",
+		Value:    "screen",
+		Hint:     hintCopy,
+		Complete: completeCopyRequest,
+		Submit: func(line string) prompt.Result {
+			req, problem := parseCopyRequest(line)
+			switch {
+			case problem != "":
+				return prompt.Result{Problem: problem}
+			case req.subject == "link":
+				return a.copyLink(req.file)
+			case slices.Contains(exportedExtensions, clip.Extension(req.file)):
+				return a.startExport(req.file, req.subject)
+			}
+			return a.copyDrawing(req)
+		},
+	})
 }
 
 // copyDrawing copies the screen, the picture or the diagram to a file or the clipboard.

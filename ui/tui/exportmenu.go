@@ -76,9 +76,15 @@ func (a *app) copyLinkFromMenu() tea.Cmd {
 func (a *app) promptExport(extension string) tea.Cmd {
 	r := a.CurrentRun()
 	name := document.SuggestName(cmp.Or(r.Journal.Header().Title, r.Name), "."+extension)
-	return a.OpenPrompt(prompt.Prompt{Label: "export to ", Value: name, Suggested: true, Hint: hintExport, Submit: func(file string) prompt.Result {
-		return a.startExport(clip.WithExtension(file, extension), "picture")
-	}})
+	return a.OpenPrompt(prompt.Prompt{
+		Label:     "export to ",
+		Value:     name,
+		Suggested: true,
+		Hint:      hintExport,
+		Submit: func(file string) prompt.Result {
+			return a.startExport(clip.WithExtension(file, extension), "picture")
+		},
+	})
 }
 
 // startExport starts writing the current run to a file, in the format of its extension. A still image

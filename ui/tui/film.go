@@ -77,7 +77,8 @@ func Film(o Options, w, h int, s export.Stretch) (*export.Film, error) {
 		film.Rest = max(film.Rest, schedule.ClosingTime())
 	}
 	if film.Count > maxFilmFrames {
-		return nil, fmt.Errorf("the animation would have %s frames; expected at most %s, so export a part of the run or raise the speed", prose.Number(film.Count), prose.Number(maxFilmFrames))
+		return nil, fmt.Errorf("the animation would have %s frames; expected at most %s, so export a part of the run or raise the speed",
+			prose.Number(film.Count), prose.Number(maxFilmFrames))
 	}
 
 	restsAtEnd := o.Motion && o.Image && !paced.Head.NoPauses && cmp.Or(o.Speed, 1) == 1
@@ -218,7 +219,11 @@ func (f *filmer) captureQuestions() (questions []export.Question) {
 	v := &f.run.View
 	stable, answers := f.run.Stable, maps.Clone(v.Answers)
 	for e := v.Question(); e != nil; e = v.Question() {
-		q := export.Question{At: len(runview.ScriptLines(v.Script[:slices.Index(v.Script, e)])), Because: narrate.Clean(e.Reason()), Answered: make([]canvas.Shot, len(e.Answers))}
+		q := export.Question{
+			At:       len(runview.ScriptLines(v.Script[:slices.Index(v.Script, e)])),
+			Because:  narrate.Clean(e.Reason()),
+			Answered: make([]canvas.Shot, len(e.Answers)),
+		}
 		for place, i := range quiz.Order(e) {
 			q.Answers = append(q.Answers, export.Answer{Text: narrate.Clean(e.Answers[i].Text), Right: e.Answers[i].Right})
 			f.run.Stable = stable

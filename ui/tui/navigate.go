@@ -158,7 +158,14 @@ func (a *app) ShowRecordings() tea.Cmd      { return a.showList("", true) }
 // showList opens the list of scenarios, or that of recordings, with the named item selected.
 func (a *app) showList(name string, recordings bool) tea.Cmd {
 	o := &a.options
-	config := scenariolist.Config{Offer: toCatalog(o.Offer), Recordings: recordings, NoRecord: o.NoRecord, Browser: o.inBrowser(), Follower: a.follower, Place: &a.listPlace}
+	config := scenariolist.Config{
+		Offer:      toCatalog(o.Offer),
+		Recordings: recordings,
+		NoRecord:   o.NoRecord,
+		Browser:    o.inBrowser(),
+		Follower:   a.follower,
+		Place:      &a.listPlace,
+	}
 	return a.switchTo(func() screen.Screen { return scenariolist.New(a, config, name) })
 }
 

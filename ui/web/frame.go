@@ -67,7 +67,15 @@ func (d *screenDiffer) nextFrame(m *tui.Model) (f Frame, changed bool) {
 			d.encodeRow(&out, y)
 		}
 	}
-	f = Frame{Rows: out.String(), Title: view.WindowTitle, Address: m.Address(), IsUnsaved: m.IsUnsaved(), X: -1, Y: -1, Mouse: view.MouseMode != 0}
+	f = Frame{
+		Rows:      out.String(),
+		Title:     view.WindowTitle,
+		Address:   m.Address(),
+		IsUnsaved: m.IsUnsaved(),
+		X:         -1,
+		Y:         -1,
+		Mouse:     view.MouseMode != 0,
+	}
 	if at := view.Cursor; at != nil {
 		f.X, f.Y = at.X, at.Y
 	}

@@ -10,9 +10,11 @@ import (
 
 // specialKeys maps the browser's names of non-printing keys to key codes.
 var specialKeys = map[string]rune{
-	"Enter": tea.KeyEnter, "Tab": tea.KeyTab, "Escape": tea.KeyEscape, "Backspace": tea.KeyBackspace, "Delete": tea.KeyDelete, "Insert": tea.KeyInsert,
+	"Enter": tea.KeyEnter, "Tab": tea.KeyTab, "Escape": tea.KeyEscape,
+	"Backspace": tea.KeyBackspace, "Delete": tea.KeyDelete, "Insert": tea.KeyInsert,
 	"ArrowUp": tea.KeyUp, "ArrowDown": tea.KeyDown, "ArrowLeft": tea.KeyLeft, "ArrowRight": tea.KeyRight,
-	"Home": tea.KeyHome, "End": tea.KeyEnd, "PageUp": tea.KeyPgUp, "PageDown": tea.KeyPgDown, "F1": tea.KeyF1, "F2": tea.KeyF2, "F3": tea.KeyF3, "F4": tea.KeyF4,
+	"Home": tea.KeyHome, "End": tea.KeyEnd, "PageUp": tea.KeyPgUp, "PageDown": tea.KeyPgDown,
+	"F1": tea.KeyF1, "F2": tea.KeyF2, "F3": tea.KeyF3, "F4": tea.KeyF4,
 }
 
 // ctrlLetters are the letters that the program handles with ctrl. The browser keeps the others, for

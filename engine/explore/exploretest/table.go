@@ -87,7 +87,8 @@ func (tab Table) checkRow(t *testing.T, row Row) {
 	if row.Length == 0 {
 		tab.checkNoViolation(t, row, r)
 	} else if length := tab.traceLength(t, w, r); r.Broken == nil || length != row.Length {
-		t.Fatalf("violated = %v in %d steps, want a violation in %d; %d states\n%s", r.Broken != nil, length, row.Length, r.States, enginetest.Lines(r.Trace))
+		t.Fatalf("violated = %v in %d steps, want a violation in %d; %d states\n%s",
+			r.Broken != nil, length, row.Length, r.States, enginetest.Lines(r.Trace))
 	}
 	if row.Worlds > 0 && r.States != row.Worlds {
 		t.Errorf("got %d states, want %d", r.States, row.Worlds)
@@ -108,7 +109,13 @@ func (tab Table) checkDefaultReductions(t *testing.T, w *engine.World, row Row, 
 	t.Helper()
 	isAdvice := func(c engine.Choice) bool { return c.Verb == engine.DeliverMsg && tab.Protocol.Kind(c.Kind).Advisory }
 	o := explore.Options{Property: row.Property, MaxStates: maxStatesWithoutRPC, Workers: 1}
-	o.Reduce = explore.Reductions{Unobserved: true, Slow: true, Sinks: true, Symmetry: true, Advisory: !slices.ContainsFunc(first.Trace, isAdvice)}
+	o.Reduce = explore.Reductions{
+		Unobserved: true,
+		Slow:       true,
+		Sinks:      true,
+		Symmetry:   true,
+		Advisory:   !slices.ContainsFunc(first.Trace, isAdvice),
+	}
 	r := Search(t, w, o)
 	if r.Stop != 0 && first.Broken != nil {
 		o.Reduce.RPC, o.MaxStates = tab.Reduce.RPC, 0
@@ -125,7 +132,8 @@ func (tab Table) checkDefaultReductions(t *testing.T, w *engine.World, row Row, 
 func (tab Table) checkNoViolation(t *testing.T, row Row, r *explore.Report) {
 	t.Helper()
 	if !r.Exhausted || r.Broken != nil {
-		t.Errorf("%d states: exhausted = %v, violated = %v, want an exhaustive search without a violation: %s\n%s", r.States, r.Exhausted, r.Broken != nil, r.Why, enginetest.Lines(r.Trace))
+		t.Errorf("%d states: exhausted = %v, violated = %v, want an exhaustive search without a violation: %s\n%s",
+			r.States, r.Exhausted, r.Broken != nil, r.Why, enginetest.Lines(r.Trace))
 	}
 	if never := strings.Join(r.Never, " "); row.Property == "all" && never != row.Never {
 		t.Errorf("never reached: %s, want %s", never, row.Never)
@@ -151,7 +159,8 @@ func (tab Table) checkWithRuleOn(t *testing.T, row Row, run []engine.Choice) {
 	}
 	r := Search(t, w, explore.Options{Property: row.Property, Reduce: tab.Reduce, Depth: row.Depth})
 	if r.Broken != nil || r.Exhausted != (row.Depth == 0) || r.States != row.Right {
-		t.Errorf("with the rule on: violated = %v, exhausted = %v, %d states; want false, %v, %d", r.Broken != nil, r.Exhausted, r.States, row.Depth == 0, row.Right)
+		t.Errorf("with the rule on: violated = %v, exhausted = %v, %d states; want false, %v, %d",
+			r.Broken != nil, r.Exhausted, r.States, row.Depth == 0, row.Right)
 	}
 }
 

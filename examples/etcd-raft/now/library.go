@@ -20,7 +20,12 @@ import (
 
 // Version describes this version of the library.
 var Version = server.Version{
-	Name: "etcd-raft", Title: "etcd's own Raft library", Later: true, New: newLibrary, Vote: newVoteResponse, Kinds: server.Kinds(pb.MessageType_name, func(t int32) bool { return raft.IsLocalMsg(pb.MessageType(t)) }),
+	Name:  "etcd-raft",
+	Title: "etcd's own Raft library",
+	Later: true,
+	New:   newLibrary,
+	Vote:  newVoteResponse,
+	Kinds: server.Kinds(pb.MessageType_name, func(t int32) bool { return raft.IsLocalMsg(pb.MessageType(t)) }),
 	About: "Every step is taken by go.etcd.io/raft 3.7.0 itself.",
 }
 
@@ -43,8 +48,10 @@ var plan = held.Make[library](&held.Plan{
 	},
 	Skip: append(protobufFields("Entry", "Message", "Snapshot", "SnapshotMetadata", "ConfState", "HardState"),
 		"library.log", "raft.randomizedElectionTimeout", "raft.heartbeatElapsed", "raft.uncommittedSize",
-		"raft.maxMsgSize", "raft.maxUncommittedSize", "raft.heartbeatTimeout", "raft.electionTimeout", "raft.checkQuorum", "raft.preVote", "raft.id",
-		"RawNode.prevSoftSt", "RawNode.prevHardSt", "raftLog.maxApplyingEntsSize", "ProgressTracker.MaxInflight", "ProgressTracker.MaxInflightBytes"),
+		"raft.maxMsgSize", "raft.maxUncommittedSize", "raft.heartbeatTimeout",
+		"raft.electionTimeout", "raft.checkQuorum", "raft.preVote", "raft.id",
+		"RawNode.prevSoftSt", "RawNode.prevHardSt", "raftLog.maxApplyingEntsSize",
+		"ProgressTracker.MaxInflight", "ProgressTracker.MaxInflightBytes"),
 	Append: map[reflect.Type]func([]byte, unsafe.Pointer) []byte{reflect.TypeFor[tracker.Inflights](): held.Ring[tracker.Inflights]()},
 })
 
@@ -70,7 +77,13 @@ func (l *library) Stop()                    { l.rn = nil }
 
 func (l *library) Disk() server.Disk {
 	h := l.disk.hard
-	return server.Disk{Term: h.GetTerm(), Vote: h.GetVote(), Commit: h.GetCommit(), Snapshot: *toSnapshot(l.disk.snap), Log: toEntries(l.disk.ents)}
+	return server.Disk{
+		Term:     h.GetTerm(),
+		Vote:     h.GetVote(),
+		Commit:   h.GetCommit(),
+		Snapshot: *toSnapshot(l.disk.snap),
+		Log:      toEntries(l.disk.ents),
+	}
 }
 
 func (l *library) Start(c *server.Config) {
@@ -98,8 +111,13 @@ func (l *library) Status() (s server.Status, running bool) {
 	}
 	st := l.rn.BasicStatus()
 	return server.Status{
-		Role: strings.ToLower(strings.TrimPrefix(st.RaftState.String(), "State")), Leads: st.RaftState == raft.StateLeader, Hands: st.LeadTransferee != 0,
-		Term: st.GetTerm(), Vote: st.GetVote(), Lead: st.Lead, Commit: st.GetCommit(),
+		Role:   strings.ToLower(strings.TrimPrefix(st.RaftState.String(), "State")),
+		Leads:  st.RaftState == raft.StateLeader,
+		Hands:  st.LeadTransferee != 0,
+		Term:   st.GetTerm(),
+		Vote:   st.GetVote(),
+		Lead:   st.Lead,
+		Commit: st.GetCommit(),
 	}, true
 }
 
@@ -171,7 +189,10 @@ func (l *library) Save(of any) {
 func (l *library) Compact(to uint64, with server.Snapshot) {
 	term, _ := l.disk.Term(to)
 	keep := l.disk.ents[to-l.disk.snapshotIndex():]
-	l.disk.snap = &pb.Snapshot{Data: []byte(with.Data), Metadata: &pb.SnapshotMetadata{Index: new(to), Term: new(term), ConfState: toConfState(with.Members)}}
+	l.disk.snap = &pb.Snapshot{
+		Data:     []byte(with.Data),
+		Metadata: &pb.SnapshotMetadata{Index: new(to), Term: new(term), ConfState: toConfState(with.Members)},
+	}
 	l.disk.ents = slices.Clip(keep)
 }
 
@@ -238,7 +259,13 @@ func toSnapshot(s *pb.Snapshot) *server.Snapshot {
 }
 
 func toMembers(c *pb.ConfState) server.Members {
-	return server.Members{Voters: c.GetVoters(), Outgoing: c.GetVotersOutgoing(), Learners: c.GetLearners(), Next: c.GetLearnersNext(), Leaves: c.GetAutoLeave()}
+	return server.Members{
+		Voters:   c.GetVoters(),
+		Outgoing: c.GetVotersOutgoing(),
+		Learners: c.GetLearners(),
+		Next:     c.GetLearnersNext(),
+		Leaves:   c.GetAutoLeave(),
+	}
 }
 
 // toConfState converts a configuration. It sets AutoLeave, which the library would otherwise fill
@@ -250,8 +277,20 @@ func toConfState(m server.Members) *pb.ConfState {
 func toMail(m *pb.Message) server.Mail {
 	t := m.GetType()
 	out := server.Mail{
-		Type: server.Kind(t.String()), To: m.GetTo(), Term: m.GetTerm(), Index: m.GetIndex(), LogTerm: m.GetLogTerm(), Commit: m.GetCommit(), Hint: m.GetRejectHint(), Vote: m.GetVote(),
-		Reject: m.GetReject(), Appends: t == pb.MsgApp, Asks: t == pb.MsgReadIndex || t == pb.MsgReadIndexResp, Entries: toEntries(m.Entries), Context: string(m.Context), Of: m,
+		Type:    server.Kind(t.String()),
+		To:      m.GetTo(),
+		Term:    m.GetTerm(),
+		Index:   m.GetIndex(),
+		LogTerm: m.GetLogTerm(),
+		Commit:  m.GetCommit(),
+		Hint:    m.GetRejectHint(),
+		Vote:    m.GetVote(),
+		Reject:  m.GetReject(),
+		Appends: t == pb.MsgApp,
+		Asks:    t == pb.MsgReadIndex || t == pb.MsgReadIndexResp,
+		Entries: toEntries(m.Entries),
+		Context: string(m.Context),
+		Of:      m,
 	}
 	if m.Snapshot != nil {
 		out.Snapshot = toSnapshot(m.Snapshot)

@@ -19,7 +19,11 @@ import (
 
 // Version describes this version of the library.
 var Version = server.Version{
-	Name: "etcd-raft-3.5", Title: "etcd's own Raft library, in 2021", New: newLibrary, Vote: newVoteResponse, Kinds: server.Kinds(pb.MessageType_name, func(t int32) bool { return raft.IsLocalMsg(pb.MessageType(t)) }),
+	Name:  "etcd-raft-3.5",
+	Title: "etcd's own Raft library, in 2021",
+	New:   newLibrary,
+	Vote:  newVoteResponse,
+	Kinds: server.Kinds(pb.MessageType_name, func(t int32) bool { return raft.IsLocalMsg(pb.MessageType(t)) }),
 	About: "Every step is taken by go.etcd.io/etcd/raft 3.5.0 itself.",
 }
 
@@ -42,8 +46,10 @@ var plan = held.Make[library](&held.Plan{
 	},
 	Skip: []string{
 		"library.log", "raft.randomizedElectionTimeout", "raft.heartbeatElapsed", "raft.uncommittedSize",
-		"raft.maxMsgSize", "raft.maxUncommittedSize", "raft.heartbeatTimeout", "raft.electionTimeout", "raft.checkQuorum", "raft.preVote", "raft.id",
-		"RawNode.prevSoftSt", "RawNode.prevHardSt", "raftLog.maxApplyingEntsSize", "ProgressTracker.MaxInflight", "ProgressTracker.MaxInflightBytes",
+		"raft.maxMsgSize", "raft.maxUncommittedSize", "raft.heartbeatTimeout",
+		"raft.electionTimeout", "raft.checkQuorum", "raft.preVote", "raft.id",
+		"RawNode.prevSoftSt", "RawNode.prevHardSt", "raftLog.maxApplyingEntsSize",
+		"ProgressTracker.MaxInflight", "ProgressTracker.MaxInflightBytes",
 	},
 	Append: map[reflect.Type]func([]byte, unsafe.Pointer) []byte{reflect.TypeFor[tracker.Inflights](): held.Ring[tracker.Inflights]()},
 })
@@ -90,8 +96,13 @@ func (l *library) Status() (s server.Status, running bool) {
 	}
 	st := l.rn.BasicStatus()
 	return server.Status{
-		Role: strings.ToLower(strings.TrimPrefix(st.RaftState.String(), "State")), Leads: st.RaftState == raft.StateLeader, Hands: st.LeadTransferee != 0,
-		Term: st.Term, Vote: st.Vote, Lead: st.Lead, Commit: st.Commit,
+		Role:   strings.ToLower(strings.TrimPrefix(st.RaftState.String(), "State")),
+		Leads:  st.RaftState == raft.StateLeader,
+		Hands:  st.LeadTransferee != 0,
+		Term:   st.Term,
+		Vote:   st.Vote,
+		Lead:   st.Lead,
+		Commit: st.Commit,
 	}, true
 }
 
@@ -137,7 +148,10 @@ func (l *library) Save(of any) {
 func (l *library) Compact(to uint64, with server.Snapshot) {
 	term, _ := l.disk.Term(to)
 	keep := l.disk.ents[to-l.disk.snapshotIndex():]
-	l.disk.snap = pb.Snapshot{Data: []byte(with.Data), Metadata: pb.SnapshotMetadata{Index: to, Term: term, ConfState: toConfState(with.Members)}}
+	l.disk.snap = pb.Snapshot{
+		Data:     []byte(with.Data),
+		Metadata: pb.SnapshotMetadata{Index: to, Term: term, ConfState: toConfState(with.Members)},
+	}
 	l.disk.ents = slices.Clip(keep)
 }
 
@@ -213,8 +227,19 @@ func toConfState(m server.Members) pb.ConfState {
 
 func toMail(m *pb.Message) server.Mail {
 	out := server.Mail{
-		Type: server.Kind(m.Type.String()), To: m.To, Term: m.Term, Index: m.Index, LogTerm: m.LogTerm, Commit: m.Commit, Hint: m.RejectHint,
-		Reject: m.Reject, Appends: m.Type == pb.MsgApp, Asks: m.Type == pb.MsgReadIndex || m.Type == pb.MsgReadIndexResp, Entries: toEntries(m.Entries), Context: string(m.Context), Of: m,
+		Type:    server.Kind(m.Type.String()),
+		To:      m.To,
+		Term:    m.Term,
+		Index:   m.Index,
+		LogTerm: m.LogTerm,
+		Commit:  m.Commit,
+		Hint:    m.RejectHint,
+		Reject:  m.Reject,
+		Appends: m.Type == pb.MsgApp,
+		Asks:    m.Type == pb.MsgReadIndex || m.Type == pb.MsgReadIndexResp,
+		Entries: toEntries(m.Entries),
+		Context: string(m.Context),
+		Of:      m,
 	}
 	if m.Type == pb.MsgSnap {
 		out.Snapshot = toSnapshot(&m.Snapshot)

@@ -15,7 +15,12 @@ func (s server) Card() engine.Card {
 		st = Status{Term: d.Term, Vote: d.Vote, Commit: d.Commit}
 	}
 	term := engine.Tint{Round: int(st.Term)}
-	c := engine.Card{State: st.Role, Width: 22, Lines: 2, Rows: []engine.Row{{Label: "term", Field: "term", Text: strconv.Itoa(term.Round), Tint: term}}}
+	c := engine.Card{
+		State: st.Role,
+		Width: 22,
+		Lines: 2,
+		Rows:  []engine.Row{{Label: "term", Field: "term", Text: strconv.Itoa(term.Round), Tint: term}},
+	}
 	if running && st.Role != "follower" {
 		c.Tint = term
 	} else if st.Vote != 0 {
@@ -25,10 +30,13 @@ func (s server) Card() engine.Card {
 		c.Rows = append(c.Rows, engine.Row{Label: "members", Field: "members", Text: members.String(), Rank: 1})
 	}
 	first := int(d.Snapshot.Index) + 1
-	c.Rows = append(c.Rows, engine.Row{Label: "log", Value: engine.Log{First: first, Last: first + len(d.Log) - 1, At: func(index int) engine.Entry {
-		e := &d.Log[index-first]
-		return engine.Entry{Text: e.label(), Tint: engine.Tint{Round: int(e.Term)}, Committed: e.Index <= st.Commit}
-	}}})
+	c.Rows = append(c.Rows, engine.Row{
+		Label: "log",
+		Value: engine.Log{First: first, Last: first + len(d.Log) - 1, At: func(index int) engine.Entry {
+			e := &d.Log[index-first]
+			return engine.Entry{Text: e.label(), Tint: engine.Tint{Round: int(e.Term)}, Committed: e.Index <= st.Commit}
+		}},
+	})
 	return c
 }
 

@@ -193,7 +193,8 @@ func (m *machine) answerReads(fx *engine.Effects) {
 	var wait []Read
 	for _, r := range m.app.reads {
 		op, _, _ := strings.Cut(r.ID, "/")
-		m.app.unindexed = slices.DeleteFunc(slices.Clone(m.app.unindexed), func(id string) bool { return id == op || strings.HasPrefix(id, op+"/") })
+		belongsToOp := func(id string) bool { return id == op || strings.HasPrefix(id, op+"/") }
+		m.app.unindexed = slices.DeleteFunc(slices.Clone(m.app.unindexed), belongsToOp)
 		if r.Index > m.app.index {
 			wait = append(wait, r)
 			continue

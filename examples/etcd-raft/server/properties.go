@@ -12,14 +12,19 @@ import (
 func properties() []engine.Property {
 	reached := func(engine.Facts, engine.Fact) engine.Verdict { return engine.Holds() }
 	return []engine.Property{
-		{ID: "ONE-LEADER-PER-EPOCH", Name: "one leader a term", Reads: []string{"leads"}, OnFact: func(before engine.Facts, f engine.Fact) engine.Verdict {
-			for o := range before.With("leads", f.Key) {
-				if o.Node != f.Node {
-					return engine.Breaks(fmt.Sprintf("%s and %s lead term %s", o.Node, f.Node, f.Key))
+		{
+			ID:    "ONE-LEADER-PER-EPOCH",
+			Name:  "one leader a term",
+			Reads: []string{"leads"},
+			OnFact: func(before engine.Facts, f engine.Fact) engine.Verdict {
+				for o := range before.With("leads", f.Key) {
+					if o.Node != f.Node {
+						return engine.Breaks(fmt.Sprintf("%s and %s lead term %s", o.Node, f.Node, f.Key))
+					}
 				}
-			}
-			return engine.Holds()
-		}},
+				return engine.Holds()
+			},
+		},
 		{ID: "SMS", Name: "one entry an index", Reads: []string{"applied"}, OnFact: func(before engine.Facts, f engine.Fact) engine.Verdict {
 			for o := range before.With("applied", f.Key) {
 				if o.Value != f.Value {
@@ -28,7 +33,12 @@ func properties() []engine.Property {
 			}
 			return engine.Holds()
 		}},
-		{ID: "LEADER-COMPLETE", Name: "later leaders have what is committed", Reads: []string{"leads", "committed"}, OnFact: checkLeaderCompleteness("committed")},
+		{
+			ID:     "LEADER-COMPLETE",
+			Name:   "later leaders have what is committed",
+			Reads:  []string{"leads", "committed"},
+			OnFact: checkLeaderCompleteness("committed"),
+		},
 		{ID: "ACK-DURABLE", Name: "what a client was told is kept", Reads: []string{"leads", "acked"}, OnFact: checkLeaderCompleteness("acked")},
 		{ID: "LOG-MATCH", Name: "logs match", AtRest: true, OnWorld: checkLogMatching},
 		history.Object{First: "nothing", Apply: func(state string, op *engine.Op) (string, string) {
@@ -55,7 +65,8 @@ func checkLeaderCompleteness(kind string) func(engine.Facts, engine.Fact) engine
 		}
 		at, log := atoi(index), strings.Fields(leads.Value)
 		if at > len(log) || log[at-1] != entry.Value {
-			return engine.Breaks(fmt.Sprintf("%s leads term %s without %s, which %s had for committed in term %s", leads.Node, leads.Key, entry.Value, entry.Node, term))
+			return engine.Breaks(fmt.Sprintf("%s leads term %s without %s, which %s had for committed in term %s",
+				leads.Node, leads.Key, entry.Value, entry.Node, term))
 		}
 		return engine.Holds()
 	}

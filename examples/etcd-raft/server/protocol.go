@@ -26,7 +26,11 @@ func (v *Version) Protocol() *engine.Protocol {
 		{Name: "propose", Args: []engine.ArgSpec{{Name: "value"}}, Help: "Propose: the client is told when this server has applied it"},
 		{Name: "read", Help: "ReadIndex: the last value, once this server has applied enough"},
 		{Name: "transfer", Args: []engine.ArgSpec{{Name: "server"}}, Help: "TransferLeader"},
-		{Name: "change", Args: []engine.ArgSpec{{Name: "members"}, {Name: "explicit", Optional: true}}, Help: "ProposeConfChange: v4 a voter, l4 a learner, r1 removed, v4+r1 both in a joint change, leave"},
+		{
+			Name: "change",
+			Args: []engine.ArgSpec{{Name: "members"}, {Name: "explicit", Optional: true}},
+			Help: "ProposeConfChange: v4 a voter, l4 a learner, r1 removed, v4+r1 both in a joint change, leave",
+		},
 		{Name: "compact", Help: "a snapshot takes the place of what is applied"},
 	}
 	timers := []engine.TimerSpec{
@@ -44,7 +48,13 @@ func (v *Version) Protocol() *engine.Protocol {
 		{Name: "pre-vote", Help: "Config.PreVote", Kind: engine.Bool, Default: "false"},
 		{Name: "check-quorum", Help: "Config.CheckQuorum", Kind: engine.Bool, Default: "false"},
 		{Name: "reads", Help: "Config.ReadOnlyOption", Kind: engine.Word, Default: "safe", Choices: []string{"safe", "lease"}},
-		{Name: "ask-again", Help: "a read without an answer asks once more: under the same id, as etcd did before 3.6.9, or under a new one", Kind: engine.Word, Default: "never", Choices: []string{"never", "same", "new"}},
+		{
+			Name:    "ask-again",
+			Help:    "a read without an answer asks once more: under the same id, as etcd did before 3.6.9, or under a new one",
+			Kind:    engine.Word,
+			Default: "never",
+			Choices: []string{"never", "same", "new"},
+		},
 		{Name: "one-entry", Help: "a message carries one entry (Config.MaxSizePerMsg is 0)", Kind: engine.Bool, Default: "false"},
 		{Name: "inflight", Help: "Config.MaxInflightMsgs", Default: "256", Min: 1, Max: 256},
 	}
@@ -74,9 +84,14 @@ func (v *Version) Protocol() *engine.Protocol {
 		},
 		Limits: []engine.Limit{
 			{Name: "terms", Help: "the highest term that a timer may begin", Default: 2, Over: exceedsTerms},
-			{Name: "quorum-checks", Help: "0: no timer asks whether there is a majority, or lets a follower vote again", Default: 1, Over: func(_ engine.HostView, c engine.Choice, n int) bool {
-				return n == 0 && c.Verb == engine.FireTimer && (c.Kind == "quorum-check" || c.Kind == "silence")
-			}},
+			{
+				Name:    "quorum-checks",
+				Help:    "0: no timer asks whether there is a majority, or lets a follower vote again",
+				Default: 1,
+				Over: func(_ engine.HostView, c engine.Choice, n int) bool {
+					return n == 0 && c.Verb == engine.FireTimer && (c.Kind == "quorum-check" || c.Kind == "silence")
+				},
+			},
 		},
 	}
 }
@@ -112,7 +127,11 @@ func (v *Version) buildSetup(cfg engine.Config) (engine.Setup, error) {
 	}
 	lease := cfg.Word("reads") == "lease"
 	if lease && !cfg.Bool("check-quorum") {
-		return engine.Setup{}, &engine.ConfigError{Key: "params", Item: "reads", Err: errors.New("the library takes reads: lease only with check-quorum: true")}
+		return engine.Setup{}, &engine.ConfigError{
+			Key:  "params",
+			Item: "reads",
+			Err:  errors.New("the library takes reads: lease only with check-quorum: true"),
+		}
 	}
 	disks, leader, err := parseStartLines(cfg.Start, n, members, voters)
 	if err != nil {
@@ -122,8 +141,14 @@ func (v *Version) buildSetup(cfg engine.Config) (engine.Setup, error) {
 	for i := range n {
 		sc := &serverConfig{
 			Config: Config{
-				ID: uint64(i + 1), PreVote: cfg.Bool("pre-vote"), CheckQuorum: cfg.Bool("check-quorum"), Lease: lease,
-				Slow: cfg.Word("disk") == "slow", StepDown: v.Later && cfg.Bool("step-down"), OneEntry: cfg.Bool("one-entry"), Inflight: cfg.Int("inflight"),
+				ID:          uint64(i + 1),
+				PreVote:     cfg.Bool("pre-vote"),
+				CheckQuorum: cfg.Bool("check-quorum"),
+				Lease:       lease,
+				Slow:        cfg.Word("disk") == "slow",
+				StepDown:    v.Later && cfg.Bool("step-down"),
+				OneEntry:    cfg.Bool("one-entry"),
+				Inflight:    cfg.Int("inflight"),
 			},
 			disk: cfg.Word("disk"), names: names, newVote: v.Vote,
 		}
@@ -165,7 +190,11 @@ func parseStartLines(lines []string, n, members int, voters []uint64) (disks []D
 	}
 	for _, line := range lines {
 		if !applyStartLine(disks, &leader, strings.Fields(line)) {
-			return nil, 0, &engine.ConfigError{Key: "start", Item: line, Err: fmt.Errorf("'%s'; expected a line such as 'S1 log x@1 y@2', 'S1 term 4', 'S1 vote S2', 'S1 commit 1' or 'S1 leads'", line)}
+			return nil, 0, &engine.ConfigError{
+				Key:  "start",
+				Item: line,
+				Err:  fmt.Errorf("'%s'; expected a line such as 'S1 log x@1 y@2', 'S1 term 4', 'S1 vote S2', 'S1 commit 1' or 'S1 leads'", line),
+			}
 		}
 	}
 	if leader < 0 {

@@ -40,7 +40,11 @@ func (f *Form) diagnoseBlock(block []string, lineOffset int, parseErr *parseErro
 	}
 	for i, l := range block[first+1:] {
 		if _, _, item := usertext.Item(l); item && !f.List(name) {
-			return Fault{lineOffset + first + i + 2, 1, fmt.Sprintf("'%s' is a list item, but %s takes no list; expected %s", usertext.Short(l), name, f.Takes(name))}
+			return Fault{
+				lineOffset + first + i + 2,
+				1,
+				fmt.Sprintf("'%s' is a list item, but %s takes no list; expected %s", usertext.Short(l), name, f.Takes(name)),
+			}
 		}
 	}
 	if parseErr.line == 0 {
@@ -66,7 +70,9 @@ func (f *Form) findTwoKeysOnALine(lines []string, from int) (position, string) {
 		key, value, ok := usertext.Pair(l)
 		inner, _, more := usertext.Pair(value)
 		if ok && more && (i > 0 || f.Parent(strings.Trim(key, " :\"'"))) {
-			return position{from + i + 1, utf8.RuneCountInString(key) + 1}, fmt.Sprintf("'%s' is on the same line as another key; move it to the next line and indent it by two more spaces", usertext.Short(strings.TrimSpace(inner)))
+			return position{from + i + 1, utf8.RuneCountInString(key) + 1},
+				fmt.Sprintf("'%s' is on the same line as another key; move it to the next line and indent it by two more spaces",
+					usertext.Short(strings.TrimSpace(inner)))
 		}
 	}
 	return position{}, ""
@@ -170,7 +176,9 @@ func findBadIndentation(lines []string) (position, string) {
 		case mayIndent && len(before) == len(indents):
 			indents = append(indents, indent)
 		default:
-			return position{i + 1, indent + 1}, fmt.Sprintf("inconsistent indentation: this line starts in column %d, but the lines at its level start in column %d", indent+1, before[len(before)-1]+1)
+			return position{i + 1, indent + 1}, fmt.Sprintf(
+				"inconsistent indentation: this line starts in column %d, but the lines at its level start in column %d",
+				indent+1, before[len(before)-1]+1)
 		}
 		_, value, ok := usertext.Pair(rest)
 		if _, _, item := usertext.Item(rest); !ok && !item {

@@ -36,7 +36,8 @@ func (f *Form) Parse(lines []string) (keys []*ast.MappingValueNode, tokens token
 	}
 	keys, faults = f.parseBlocks(lines)
 	if len(faults) == 0 && parseErr != nil && parseErr.duplicateKey == "" {
-		faults = append(faults, Fault{max(1, parseErr.line), parseErr.col, "the syntax is invalid from here on; expected one 'key: value' on each line"})
+		faults = append(faults,
+			Fault{max(1, parseErr.line), parseErr.col, "the syntax is invalid from here on; expected one 'key: value' on each line"})
 	}
 	return keys, nil, faults
 }

@@ -56,7 +56,8 @@ func (l Leadership) Describe(r *progress.Report) {
 	case viable == nil:
 		r.Capacity, r.Blockage = ranked.New(ranked.Quorum, l.describeNoCandidate()), "no server can be elected"
 	case l.IsRace: // neither blocked nor free
-		r.Capacity = ranked.New(ranked.Quorum, l.describeStaleLeaders()...).Add(ranked.Reason, "Its next heartbeat may come too late to prevent an election.")
+		r.Capacity = ranked.New(ranked.Quorum, l.describeStaleLeaders()...).
+			Add(ranked.Reason, "Its next heartbeat may come too late to prevent an election.")
 		r.LacksQuorum, r.CapacityFirst = true, true
 		return
 	case l.Irremovable != "":

@@ -22,7 +22,14 @@ func factKinds() []engine.FactKind {
 	return []engine.FactKind{
 		{ID: factWrites, Done: "written", Says: "{node} writes {value} as {key}"},
 		{ID: factStored, Done: "written", Says: "{node} has stored {value}, {key}", Less: votes.ByBallot},
-		{ID: factSpread, Glyph: "◆", Milestone: true, Decision: "stored", Says: "a quorum has stored {value} ({key}) or a newer value", Quorum: spreadQuorum},
+		{
+			ID:        factSpread,
+			Glyph:     "◆",
+			Milestone: true,
+			Decision:  "stored",
+			Says:      "a quorum has stored {value} ({key}) or a newer value",
+			Quorum:    spreadQuorum,
+		},
 		{ID: factRead, Done: "read", Glyph: "◇", Milestone: true, Says: "{node} reads {value}"},
 	}
 }
@@ -42,7 +49,8 @@ func (c *cluster) deriveFacts(before engine.Facts, fresh engine.Fact, conclude f
 			continue
 		}
 		unspread--
-		if b := ballot.Parse(f.Key); !ballot.Parse(fresh.Key).Less(b) && c.writeQuorum.Has(c.serversAtLeast(before, b)|c.servers.Bit(fresh.Node)) {
+		b := ballot.Parse(f.Key)
+		if !ballot.Parse(fresh.Key).Less(b) && c.writeQuorum.Has(c.serversAtLeast(before, b)|c.servers.Bit(fresh.Node)) {
 			conclude(spread)
 		}
 	}

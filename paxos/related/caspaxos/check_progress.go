@@ -10,7 +10,11 @@ import (
 // method returns one line per violation, or nothing if its condition is met.
 func (c *cluster) progressNeeds() []engine.Need {
 	return []engine.Need{
-		{ID: "quorum", Statement: "A quorum of acceptors is up and connected to a waiting proposer in both directions.", Missing: c.diagnoseQuorum},
+		{
+			ID:        "quorum",
+			Statement: "A quorum of acceptors is up and connected to a waiting proposer in both directions.",
+			Missing:   c.diagnoseQuorum,
+		},
 		{ID: "all", Statement: "Removing a register needs replies from all acceptors.", Missing: c.diagnoseCollect},
 		{ID: "no-higher-ballot", Statement: "A quorum of acceptors has not promised a higher ballot.", Missing: c.diagnosePreemption},
 	}

@@ -85,7 +85,8 @@ func checkNoResurrection(before engine.Facts, fresh engine.Fact) engine.Verdict 
 		return engine.Verdict{}
 	}
 	if from := parentBallot(before, high); from != (Ballot{}) && from.Less(ballot.Parse(deletion.Key)) {
-		return engine.Breaks(fmt.Sprintf("the register was deleted in %s, and %s proposes %s in %s, which builds on %s", deletion.Key, fresh.Node, fresh.Value, fresh.Key, from))
+		return engine.Breaks(fmt.Sprintf("the register was deleted in %s, and %s proposes %s in %s, which builds on %s",
+			deletion.Key, fresh.Node, fresh.Value, fresh.Key, from))
 	}
 	return engine.Holds()
 }

@@ -12,7 +12,11 @@ import (
 func (c *cluster) progressNeeds() []engine.Need {
 	return []engine.Need{
 		{ID: "ballot", Statement: "A fast ballot is open, or a running coordinator leads a ballot.", Missing: c.diagnoseNoBallot},
-		{ID: "quorum", Statement: "A quorum of acceptors is up and connected to the proposing node in both directions.", Missing: c.diagnoseQuorum},
+		{
+			ID:        "quorum",
+			Statement: "A quorum of acceptors is up and connected to the proposing node in both directions.",
+			Missing:   c.diagnoseQuorum,
+		},
 		{ID: "value", Statement: "A coordinator with a quorum of promises can determine what to propose.", Missing: c.diagnoseNoValue},
 		{ID: "no-collision", Statement: "The open fast ballot has had no collision.", Missing: c.diagnoseCollision},
 	}
@@ -104,9 +108,11 @@ func (c *cluster) diagnoseNoValue(w *engine.World) (out []string) {
 		}
 		switch candidates := co.reports.candidates(c, co.replies); {
 		case len(candidates) > 1:
-			out = append(out, fmt.Sprintf("%s cannot tell which of %s may have been chosen; it needs more promises for %s", id, strings.Join(candidates, ", "), co.tried))
+			out = append(out, fmt.Sprintf("%s cannot tell which of %s may have been chosen; it needs more promises for %s",
+				id, strings.Join(candidates, ", "), co.tried))
 		case len(candidates) == 0 && co.reports.anyValue() == "" && !isFast(co.tried):
-			out = append(out, fmt.Sprintf("%s has no value for %s: no acceptor that replied has voted; a fast ballot would accept proposals", id, co.tried))
+			out = append(out,
+				fmt.Sprintf("%s has no value for %s: no acceptor that replied has voted; a fast ballot would accept proposals", id, co.tried))
 		}
 	}
 	return out

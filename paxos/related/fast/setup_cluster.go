@@ -96,6 +96,7 @@ func (c *cluster) configNotes() []string {
 	if !disjoint {
 		return nil
 	}
-	return []string{"A classic quorum (" + c.acceptors.Names(q) + ") and two fast ones (" + c.acceptors.Names(f) + "; " + c.acceptors.Names(g) +
+	return []string{"A classic quorum (" + c.acceptors.Names(q) +
+		") and two fast ones (" + c.acceptors.Names(f) + "; " + c.acceptors.Names(g) +
 		") have no acceptor in common, so the classic quorum may be unable to tell which of two values was chosen."}
 }

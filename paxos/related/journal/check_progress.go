@@ -10,12 +10,20 @@ import (
 // progressNeeds returns the conditions for progress, which explain why a run is stuck.
 func (c *cluster) progressNeeds() []engine.Need {
 	needs := []engine.Need{
-		{ID: "majority", Statement: "A majority of the JournalNodes is up.", Missing: func(w *engine.World) []string { return c.journalnodes.TooFew(w, c.quorum) }},
+		{
+			ID:        "majority",
+			Statement: "A majority of the JournalNodes is up.",
+			Missing:   func(w *engine.World) []string { return c.journalnodes.TooFew(w, c.quorum) },
+		},
 		{ID: "reached", Statement: "The waiting NameNode is connected to a majority in both directions.", Missing: c.missingQuorum},
 		{ID: "no-higher-epoch", Statement: "No majority has promised a higher epoch.", Missing: c.supersededWriters},
 	}
 	if c.useFencing {
-		needs = append(needs, engine.Need{ID: "fenced", Statement: "The other NameNodes are up and reachable, so that they can be fenced.", Missing: c.missingFencing})
+		needs = append(needs, engine.Need{
+			ID:        "fenced",
+			Statement: "The other NameNodes are up and reachable, so that they can be fenced.",
+			Missing:   c.missingFencing,
+		})
 	}
 	return needs
 }
@@ -52,7 +60,8 @@ func (c *cluster) supersededWriters(w *engine.World) (out []string) {
 	c.forEachWaiting(w, func(id engine.NodeID, n namenode) {
 		if n.phase != phaseGetState && n.phase != phaseFencing && n.isSuperseded(w) {
 			lost := n.promisedHigher(w)
-			out = append(out, fmt.Sprintf("%s of epoch %d is superseded: %s promised a higher epoch", id, n.epoch, members.SaidText(c.journalnodes.Names(lost))))
+			out = append(out,
+				fmt.Sprintf("%s of epoch %d is superseded: %s promised a higher epoch", id, n.epoch, members.SaidText(c.journalnodes.Names(lost))))
 		}
 	})
 	return out

@@ -50,7 +50,10 @@ const (
 	phaseFencing
 )
 
-var phaseNames = []string{"standby", "getJournalState", "newEpoch", "prepareRecovery", "acceptRecovery", "finalizeLogSegment", "startLogSegment", "journal", "finalizeLogSegment", "active", "stopped", "fence"}
+var phaseNames = []string{
+	"standby", "getJournalState", "newEpoch", "prepareRecovery", "acceptRecovery", "finalizeLogSegment",
+	"startLogSegment", "journal", "finalizeLogSegment", "active", "stopped", "fence",
+}
 
 // Client operations, and the timer of a quorum call.
 const (

@@ -24,7 +24,10 @@ func (c *cluster) applyStartLines(lines []string) (nodes []journalnode, facts []
 		facts = append(facts, engine.Fact{Kind: factEpoch, Node: c.namenodes[0], Key: "1"},
 			engine.Fact{Kind: factDurable, Node: c.namenodes[0], Key: "1", Value: txRanges{{1, 1, c.txEpoch(1, 1, 1)}}.String()})
 		if len(lines) > 0 {
-			return nil, nil, &engine.ConfigError{Key: "start", Err: fmt.Errorf("with an active NameNode the log starts empty; expected begin: standby, or no start lines")}
+			return nil, nil, &engine.ConfigError{
+				Key: "start",
+				Err: fmt.Errorf("with an active NameNode the log starts empty; expected begin: standby, or no start lines"),
+			}
 		}
 	}
 	for _, line := range lines {

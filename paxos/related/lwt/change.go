@@ -116,10 +116,30 @@ func validateValues(_ engine.Node, args []string) string {
 func callSpecs() []engine.CallSpec {
 	arg := func(name string) engine.ArgSpec { return engine.ArgSpec{Name: name} }
 	return []engine.CallSpec{
-		{Name: "insert", Args: []engine.ArgSpec{arg("value")}, Help: "write a row if there is none: INSERT … IF NOT EXISTS", Refuse: validateValues},
-		{Name: "update", Args: []engine.ArgSpec{arg("old"), arg("new")}, Help: "replace the row's old value with a new one: UPDATE … IF v = old", Refuse: validateValues},
+		{
+			Name:   "insert",
+			Args:   []engine.ArgSpec{arg("value")},
+			Help:   "write a row if there is none: INSERT … IF NOT EXISTS",
+			Refuse: validateValues,
+		},
+		{
+			Name:   "update",
+			Args:   []engine.ArgSpec{arg("old"), arg("new")},
+			Help:   "replace the row's old value with a new one: UPDATE … IF v = old",
+			Refuse: validateValues,
+		},
 		{Name: opRead, Help: "read the row at consistency level SERIAL"},
-		{Name: "write", Args: []engine.ArgSpec{arg("value")}, Help: "write the row unconditionally, at QUORUM and without Paxos: INSERT or UPDATE without IF", Refuse: validateValues},
-		{Name: "delete", Args: []engine.ArgSpec{{Name: "condition", Optional: true}}, Help: "delete the row at QUORUM and without Paxos: DELETE; with " + ifExists + " by Paxos: DELETE … IF EXISTS", Refuse: validateDelete},
+		{
+			Name:   "write",
+			Args:   []engine.ArgSpec{arg("value")},
+			Help:   "write the row unconditionally, at QUORUM and without Paxos: INSERT or UPDATE without IF",
+			Refuse: validateValues,
+		},
+		{
+			Name:   "delete",
+			Args:   []engine.ArgSpec{{Name: "condition", Optional: true}},
+			Help:   "delete the row at QUORUM and without Paxos: DELETE; with " + ifExists + " by Paxos: DELETE … IF EXISTS",
+			Refuse: validateDelete,
+		},
 	}
 }

@@ -10,7 +10,11 @@ import (
 // method returns one line per violation, or nothing if its condition is met.
 func (c *cluster) progressNeeds() []engine.Need {
 	return []engine.Need{
-		{ID: "quorum", Statement: "A quorum of replicas is up and connected to a waiting coordinator in both directions.", Missing: c.diagnoseQuorum},
+		{
+			ID:        "quorum",
+			Statement: "A quorum of replicas is up and connected to a waiting coordinator in both directions.",
+			Missing:   c.diagnoseQuorum,
+		},
 		{ID: "no-higher-ballot", Statement: "A quorum of replicas has not promised a higher ballot.", Missing: c.diagnosePreemption},
 	}
 }

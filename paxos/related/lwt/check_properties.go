@@ -23,9 +23,16 @@ func (c *cluster) properties() []engine.Property {
 		{ID: "P2c", Name: "proposals are safe", Breach: "an unsafe proposal", Source: "Paxos Made Simple §2.2; " + sourceNotes,
 			Statement: "Any proposal above a ballot in which an update was decided is that update or is derived from it.",
 			Reads:     []string{factProposal, factChosen}, OnFact: checkP2c},
-		{ID: "SETTLED", Name: "unseen updates stay undecided", Breach: "a revived update", Short: "settled", Source: sourceBugReport + "; " + sourceNotes,
+		{
+			ID:        "SETTLED",
+			Name:      "unseen updates stay undecided",
+			Breach:    "a revived update",
+			Short:     "settled",
+			Source:    sourceBugReport + "; " + sourceNotes,
 			Statement: "An update that was proposed before a serial read, but is missing from its result, is never decided. The same holds for an update that was not applied.",
-			Reads:     []string{factRead, factChosen}, OnFact: checkReadsSettled},
+			Reads:     []string{factRead, factChosen},
+			OnFact:    checkReadsSettled,
+		},
 		{ID: "COMMIT-DECIDED", Name: "written is decided", Source: sourceNotes,
 			Statement: "A replica writes an update only if a quorum had accepted it.", Reads: []string{factCommit}, OnFact: checkCommitWasDecided},
 		{ID: "P1a", Name: "promises are kept", Breach: "a broken promise", Source: "Paxos Made Simple §2.2",
@@ -106,7 +113,8 @@ func checkAgreement(before engine.Facts, fresh engine.Fact) (verdict engine.Verd
 		switch {
 		case f.Value == Empty:
 		case !derivesFrom(before, a, b) && !derivesFrom(before, b, a):
-			return engine.Breaks(fmt.Sprintf("%s was decided in %s and %s in %s, but neither is derived from the other", f.Value, f.Key, fresh.Value, fresh.Key))
+			return engine.Breaks(fmt.Sprintf("%s was decided in %s and %s in %s, but neither is derived from the other",
+				f.Value, f.Key, fresh.Value, fresh.Key))
 		default:
 			verdict = engine.Holds()
 		}
@@ -146,9 +154,11 @@ func checkReadsSettled(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	case byballot.AreFew(before, factChosen, factRead) || decidedChainOf(before).forked:
 		return votes.Pairs(before, fresh, judge, factRead)
 	case fresh.Kind == factChosen:
-		return byballot.Worst(engine.Verdict{}, readsByBallot.From(before, originalBallot(before, b)), func(read engine.Fact) engine.Verdict { return judge(fresh, read) })
+		judgeRead := func(read engine.Fact) engine.Verdict { return judge(fresh, read) }
+		return byballot.Worst(engine.Verdict{}, readsByBallot.From(before, originalBallot(before, b)), judgeRead)
 	}
-	verdict := byballot.Worst(engine.Verdict{}, decidedUpdates.From(before, b), func(chosen engine.Fact) engine.Verdict { return judge(chosen, fresh) })
+	judgeChosen := func(chosen engine.Fact) engine.Verdict { return judge(chosen, fresh) }
+	verdict := byballot.Worst(engine.Verdict{}, decidedUpdates.From(before, b), judgeChosen)
 	for chosen := range decidedUpdates.Below(before, b) {
 		if verdict.State == engine.Broken {
 			break

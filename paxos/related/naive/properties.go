@@ -24,8 +24,16 @@ func factKinds() []engine.FactKind {
 		{ID: factProposed, Says: "{node} requests {value}"},
 		{ID: factVote, Done: "accepted", Says: "{node} accepted {value}"},
 		{
-			ID: factChosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "chosen", Says: "a majority has voted for {value}", Quorum: votes.Choosers,
-			Headline: "★ A majority has accepted {value}.", Reason: "That is {quorum}. In Paxos, only now would the value be chosen.", Mark: "★ {value}",
+			ID:        factChosen,
+			Done:      "chosen",
+			Glyph:     "★",
+			Milestone: true,
+			Decision:  "chosen",
+			Says:      "a majority has voted for {value}",
+			Quorum:    votes.Choosers,
+			Headline:  "★ A majority has accepted {value}.",
+			Reason:    "That is {quorum}. In Paxos, only now would the value be chosen.",
+			Mark:      "★ {value}",
 		},
 		{ID: factLearnt, Done: "learnt", Glyph: "✓", Milestone: true, Says: "{node} is told that {value} is decided"},
 	}
@@ -43,8 +51,14 @@ func (c *cluster) properties() []engine.Property {
 			Reads: []string{factChosen}, OnFact: c.checkAgreement},
 		{ID: "VALID", Name: "validity", Source: pms, Statement: "Only a value that a client requested is accepted.",
 			Reads: []string{factVote}, OnFact: checkValidity},
-		{ID: "LEARN", Name: "learned is chosen", Source: pms, Statement: "No client is told that a value is decided unless a majority has accepted it.",
-			Reads: []string{factLearnt}, OnFact: checkLearntIsChosen},
+		{
+			ID:        "LEARN",
+			Name:      "learned is chosen",
+			Source:    pms,
+			Statement: "No client is told that a value is decided unless a majority has accepted it.",
+			Reads:     []string{factLearnt},
+			OnFact:    checkLearntIsChosen,
+		},
 		{ID: "LEARN-AGREE", Name: "learners agree", Source: pms, Statement: "No two clients are told that different values are decided.",
 			Reads: []string{factLearnt}, OnFact: checkLearnersAgree},
 		{ID: "SOME-CHOSEN", Name: "a majority accepts", Sometimes: true, Source: pms,
@@ -102,7 +116,11 @@ func (c *cluster) progressNeeds() []engine.Need {
 	if c.byPlurality {
 		return []engine.Need{{ID: "winner", Statement: "One value can still get more votes than any other.", Missing: c.diagnoseTie}}
 	}
-	return []engine.Need{{ID: "taker", Statement: "A running node that is connected to the client has no proposal, or has the client's.", Missing: c.diagnoseNoTaker}}
+	return []engine.Need{{
+		ID:        "taker",
+		Statement: "A running node that is connected to the client has no proposal, or has the client's.",
+		Missing:   c.diagnoseNoTaker,
+	}}
 }
 
 // lacksTaker reports whether a client is waiting, and reaches no node that could still accept its value.

@@ -26,7 +26,10 @@ func (n node) Card() engine.Card {
 	if n.c.byPlurality {
 		return engine.Card{Width: 15, Rows: []engine.Row{card.Text("voted for", "accepted", n.accepted)}}
 	}
-	return engine.Card{Width: 15, Rows: []engine.Row{card.Text("proposed", "proposed", n.proposed), card.Text("accepted", "accepted", n.accepted)}}
+	return engine.Card{
+		Width: 15,
+		Rows:  []engine.Row{card.Text("proposed", "proposed", n.proposed), card.Text("accepted", "accepted", n.accepted)},
+	}
 }
 
 // summarize reports a client that cannot be answered, and what is chosen.
@@ -39,7 +42,12 @@ func (c *cluster) summarize(w *engine.World) (items []engine.Status) {
 	} else if id := c.firstWithoutTaker(w); id != "" {
 		stuck := string(id) + " is stuck"
 		isOpen := c.canTakeNewValue(w)
-		items = []engine.Status{{Text: stuck + ": it reaches no node that will take " + w.Node(id).(client).value, Short: stuck, Blocks: !isOpen, Warn: isOpen}}
+		items = []engine.Status{{
+			Text:   stuck + ": it reaches no node that will take " + w.Node(id).(client).value,
+			Short:  stuck,
+			Blocks: !isOpen,
+			Warn:   isOpen,
+		}}
 	}
 	return append(items, card.ChosenStatus(w)...)
 }

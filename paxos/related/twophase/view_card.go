@@ -27,7 +27,11 @@ func (d database) Card() engine.Card {
 func (c *cluster) summarize(w *engine.World) (items []engine.Status) {
 	switch {
 	case c.diagnoseBlocked(w) != nil:
-		items = append(items, engine.Status{Text: "in doubt, and no reachable node knows the outcome", Short: "the outcome is out of reach", Blocks: true})
+		items = append(items, engine.Status{
+			Text:   "in doubt, and no reachable node knows the outcome",
+			Short:  "the outcome is out of reach",
+			Blocks: true,
+		})
 	case c.diagnoseMissingVotes(w) != nil:
 		items = append(items, engine.Status{Text: "cannot commit: a database is down or cut off", Short: "cannot commit", Warn: true})
 	}

@@ -153,9 +153,27 @@ func registerCallSpecs() []engine.CallSpec {
 		}
 	}
 	return []engine.CallSpec{
-		{Name: opWrite, Args: append([]engine.ArgSpec{{Name: "value"}}, via...), Refuse: refuse(opWrite), Via: contactablePeers, Help: "write a value; via p2 picks a peer other than p1"},
-		{Name: opRead, Args: via, Refuse: refuse(opRead), Via: contactablePeers, Help: "read the last delivered value; via p2 picks a peer other than p1"},
-		{Name: opSync, Args: via, Refuse: refuse(opSync), Via: contactablePeers, Help: "wait until the peer has caught up with its leader; via p2 picks a peer other than p1"},
+		{
+			Name:   opWrite,
+			Args:   append([]engine.ArgSpec{{Name: "value"}}, via...),
+			Refuse: refuse(opWrite),
+			Via:    contactablePeers,
+			Help:   "write a value; via p2 picks a peer other than p1",
+		},
+		{
+			Name:   opRead,
+			Args:   via,
+			Refuse: refuse(opRead),
+			Via:    contactablePeers,
+			Help:   "read the last delivered value; via p2 picks a peer other than p1",
+		},
+		{
+			Name:   opSync,
+			Args:   via,
+			Refuse: refuse(opSync),
+			Via:    contactablePeers,
+			Help:   "wait until the peer has caught up with its leader; via p2 picks a peer other than p1",
+		},
 	}
 }
 

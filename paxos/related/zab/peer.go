@@ -99,7 +99,14 @@ func newPeer(c *cluster, id engine.NodeID) peer {
 
 func (c *cluster) newLeaderState(initial phase, epoch int) leaderState {
 	n := len(c.peers)
-	l := leaderState{phases: make([]phase, n), acceptedEpochs: make([]int, n), lastZxids: make([]zxid, n), sent: make([]int, n), logged: make([]int, n), epoch: epoch}
+	l := leaderState{
+		phases:         make([]phase, n),
+		acceptedEpochs: make([]int, n),
+		lastZxids:      make([]zxid, n),
+		sent:           make([]int, n),
+		logged:         make([]int, n),
+		epoch:          epoch,
+	}
 	for i := range l.phases {
 		l.phases[i] = initial
 	}
@@ -196,7 +203,16 @@ func (p peer) becomeLooking(fx *engine.Effects) peer {
 
 // onCrash keeps only the durable state.
 func (p peer) onCrash(fx *engine.Effects) peer {
-	durable := peer{cluster: p.cluster, id: p.id, history: p.history, ascending: p.ascending, acceptedEpoch: p.acceptedEpoch, currentEpoch: p.currentEpoch, flushed: p.flushed, lastRequests: p.lastRequests}
+	durable := peer{
+		cluster:       p.cluster,
+		id:            p.id,
+		history:       p.history,
+		ascending:     p.ascending,
+		acceptedEpoch: p.acceptedEpoch,
+		currentEpoch:  p.currentEpoch,
+		flushed:       p.flushed,
+		lastRequests:  p.lastRequests,
+	}
 	durable, lost := durable.loseUnpersisted(fx)
 	if !lost {
 		fx.Why("down", p.history.String())

@@ -42,7 +42,8 @@ func (s switches) lostGuarantees(network engine.Network) (out []string) {
 	if !ordered {
 		out = append(out, guaranteeFIFO)
 	}
-	if !ordered || !s.neverBehind || !s.acceptOnce || !s.persistEpoch || !s.persistHistory || !s.truncateUnseen || !s.waitForQuorum || !s.waitForNewLeader {
+	if !ordered || !s.neverBehind || !s.acceptOnce || !s.persistEpoch ||
+		!s.persistHistory || !s.truncateUnseen || !s.waitForQuorum || !s.waitForNewLeader {
 		out = append(out, guaranteeOneHistory)
 	}
 	return out

@@ -70,7 +70,13 @@ func (k kafka) handle(m message) {
 	switch m.kind() {
 	case "send":
 		k.readLog(m, m.body["key"], func(log []any) {
-			update := fields{"type": "cas", "key": m.body["key"], "from": log, "to": append(slices.Clip(log), m.body["msg"]), "create_if_not_exists": true}
+			update := fields{
+				"type":                 "cas",
+				"key":                  m.body["key"],
+				"from":                 log,
+				"to":                   append(slices.Clip(log), m.body["msg"]),
+				"create_if_not_exists": true,
+			}
 			if k.bug == "race" {
 				update = fields{"type": "write", "key": update["key"], "value": update["to"]}
 			}

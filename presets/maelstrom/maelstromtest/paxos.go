@@ -81,7 +81,8 @@ func (p *paxos) propose(request message, ballot int) {
 			p.send(request.src, reply)
 			return
 		}
-		p.runPhase(request, fields{"type": "accept", "key": key, "ballot": ballot, "value": value}, maybeApplied, func([]fields) { p.send(request.src, reply) })
+		p.runPhase(request, fields{"type": "accept", "key": key, "ballot": ballot, "value": value},
+			maybeApplied, func([]fields) { p.send(request.src, reply) })
 	})
 }
 

@@ -128,7 +128,14 @@ func (r *raft) replicateAll() {
 
 func (r *raft) replicate(to string) {
 	prev := min(r.next[to]-1, r.lastIndex())
-	r.send(to, fields{"type": "append", "term": r.term, "prev": prev, "prev_term": r.termAt(prev), "entries": r.entries[prev+1:], "commit": r.commit})
+	r.send(to, fields{
+		"type":      "append",
+		"term":      r.term,
+		"prev":      prev,
+		"prev_term": r.termAt(prev),
+		"entries":   r.entries[prev+1:],
+		"commit":    r.commit,
+	})
 }
 
 func (r *raft) onAppend(m message, current bool) {
@@ -136,7 +143,8 @@ func (r *raft) onAppend(m message, current bool) {
 		r.role, r.silence = "follower", 0
 	}
 	index := toInt(m.body["prev"])
-	ok := (current || r.bug == "stale-append") && index <= r.lastIndex() && (r.termAt(index) == toInt(m.body["prev_term"]) || r.bug == "no-prev-check")
+	ok := (current || r.bug == "stale-append") && index <= r.lastIndex() &&
+		(r.termAt(index) == toInt(m.body["prev_term"]) || r.bug == "no-prev-check")
 	if ok {
 		for _, e := range m.body["entries"].([]any) {
 			index++

@@ -62,7 +62,8 @@ func nodeCount(c engine.ToolCall) (int, error) {
 	case c.Given("grid"):
 		rows, columns, ok := parseGridFlag(c)
 		if !ok {
-			return 0, c.Misfit("grid", "'%s' is not a grid of at most %d nodes; expected a size such as 2x3", strings.Join(c.Words("grid"), " "), sets.Max)
+			return 0, c.Misfit("grid", "'%s' is not a grid of at most %d nodes; expected a size such as 2x3",
+				strings.Join(c.Words("grid"), " "), sets.Max)
 		}
 		n, from = rows*columns, "grid"
 	}

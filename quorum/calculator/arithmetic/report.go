@@ -187,7 +187,13 @@ func (q Question) computeLoads() (Loads, error) {
 	if err != nil {
 		return Loads{}, err
 	}
-	l := Loads{ReadFraction: q.Workload.Reads, Load: best.Load, Capacity: best.Capacity(), Reads: q.withNodeNames(best.Reads), Writes: q.withNodeNames(best.Writes)}
+	l := Loads{
+		ReadFraction: q.Workload.Reads,
+		Load:         best.Load,
+		Capacity:     best.Capacity(),
+		Reads:        q.withNodeNames(best.Reads),
+		Writes:       q.withNodeNames(best.Writes),
+	}
 	for i, x := range best.Nodes {
 		l.Nodes = append(l.Nodes, Loaded{q.Names(i), x})
 	}

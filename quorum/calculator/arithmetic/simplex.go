@@ -34,7 +34,8 @@ func (t tableau) minimize(target int, basis []int) ([]float64, error) {
 			if row[enter] <= epsilon {
 				continue
 			}
-			if ratio := row[last] / row[enter]; ratio < minRatio-epsilon || (leave >= 0 && ratio <= minRatio+epsilon && degenerate && basis[i] < basis[leave]) {
+			ratio := row[last] / row[enter]
+			if ratio < minRatio-epsilon || (leave >= 0 && ratio <= minRatio+epsilon && degenerate && basis[i] < basis[leave]) {
 				leave, minRatio = i, ratio
 			}
 		}

@@ -54,7 +54,8 @@ func detectNumberFormat(cells []cell) (*numberFormat, error) {
 	point, comma, ambiguous := findFormatEvidence(cells)
 	switch {
 	case point != nil && comma != nil:
-		return nil, comma.errorf("has a decimal comma, and '%s' on line %d a decimal point; use a decimal point throughout", point.text, point.line)
+		return nil, comma.errorf("has a decimal comma, and '%s' on line %d a decimal point; use a decimal point throughout",
+			point.text, point.line)
 	case comma != nil:
 		return &decimalComma, nil
 	case point == nil && ambiguous != nil:

@@ -141,7 +141,8 @@ func removePercentiles(lines []line, notes *parseNotes) ([]line, error) {
 		end--
 	}
 	if end < minSamplesAboveSummary || slices.ContainsFunc(lines[end:], isSample) {
-		return nil, (&cell{text: strings.TrimSpace(lines[first].text), line: lines[first].n}).errorf("gives percentiles, which are not samples; %s", expectedSamples)
+		heading := &cell{text: strings.TrimSpace(lines[first].text), line: lines[first].n}
+		return nil, heading.errorf("gives percentiles, which are not samples; %s", expectedSamples)
 	}
 	notes.summary = firstWord(lines[end])
 	return lines[:end], nil
@@ -156,7 +157,9 @@ func firstWord(l line) string {
 }
 
 // commonPercentiles lists the ranks that tools report, in percent.
-var commonPercentiles = []float64{0, 1, 5, 10, 20, 25, 30, 40, 50, 60, 66, 70, 75, 80, 85, 90, 95, 97.5, 98, 99, 99.5, 99.9, 99.95, 99.99, 99.999, 100}
+var commonPercentiles = []float64{
+	0, 1, 5, 10, 20, 25, 30, 40, 50, 60, 66, 70, 75, 80, 85, 90, 95, 97.5, 98, 99, 99.5, 99.9, 99.95, 99.99, 99.999, 100,
+}
 
 // rejectSummaryTable returns an error if the rows look like percentiles without labels, summary
 // statistics or a histogram.

@@ -258,8 +258,11 @@ func seriesFromTable(which string, rows []row, headings row, notes *parseNotes) 
 	case len(numeric) == 0:
 		return nil, rows[0][0].notANumberError()
 	case len(numeric) > 1:
-		return nil, &lineError{rows[0][0].line, fmt.Sprintf("%s and %s both contain numbers; keep one column of times, or label the columns W, A, R and S",
-			headings.columnName(numeric[0]), headings.columnName(numeric[1]))}
+		return nil, &lineError{
+			rows[0][0].line,
+			fmt.Sprintf("%s and %s both contain numbers; keep one column of times, or label the columns W, A, R and S",
+				headings.columnName(numeric[0]), headings.columnName(numeric[1])),
+		}
 	}
 
 	column := numeric[0]

@@ -125,7 +125,9 @@ func ShortfallVia(s *model.Settings, w *engine.World, v model.Membership, via en
 
 // FollowForwarding returns the last node that a new request like op reaches, if it is sent to the node via. If that
 // node forwards it in vain, unreached is the receiver.
-func FollowForwarding(s *model.Settings, w *engine.World, v model.Membership, via engine.NodeID, op model.Operation) (last, unreached engine.NodeID) {
+func FollowForwarding(
+	s *model.Settings, w *engine.World, v model.Membership, via engine.NodeID, op model.Operation,
+) (last, unreached engine.NodeID) {
 	if !op.Write || !s.ByReplica {
 		return via, ""
 	}
@@ -168,7 +170,8 @@ func shortfallAmong(s *model.Settings, v model.Membership, op model.Operation, i
 	absent := slices.DeleteFunc(slices.Clone(s.Shape.Nodes), isAvailable)
 	op.Seats = seatsWithout(s, absent, v, op.Key)
 	for _, x := range s.Requirements(&op) {
-		countsHints := op.Write && s.StandIn == model.CoordinatorHints && (x.Class == model.OfHints || (!s.HintsDontCount && x.Class != model.OfPrimary))
+		countsHints := op.Write && s.StandIn == model.CoordinatorHints &&
+			(x.Class == model.OfHints || (!s.HintsDontCount && x.Class != model.OfPrimary))
 		if countsHints || s.RequirementProgress(&op, x) != model.Failed {
 			continue
 		}

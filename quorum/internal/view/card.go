@@ -277,7 +277,12 @@ func (r Replica) quorumRow(w *engine.World, op *model.Operation) engine.Row {
 	}
 
 	x, label := r.FirstUnmet(op), model.JoinWords(request, countedWord(op))
-	return engine.Row{Label: label, Value: engine.Count{Have: r.CountReceived(op, x), Need: x.Count}, Tint: engine.Tint{By: op.Client()}, Rank: -1}
+	return engine.Row{
+		Label: label,
+		Value: engine.Count{Have: r.CountReceived(op, x), Need: x.Count},
+		Tint:  engine.Tint{By: op.Client()},
+		Rank:  -1,
+	}
 }
 
 // Card shows the client's request and its causal context.

@@ -248,7 +248,13 @@ func (s *Cluster) addReplies(c *subject.Coordinator, w *engine.World, request *e
 		for _, o := range offers {
 			isIn := func(object version.Object) bool { return slices.ContainsFunc(s.offersIn(w, c.Key, object), o.isSame) }
 			isStored := slices.ContainsFunc(stored, func(e model.Entry) bool { return isIn(e.Object) })
-			c.Replies = append(c.Replies, subject.Reply{Version: o.row(), From: o.from, IsLate: isLate, IsInResult: isIn(result), IsStored: isStored})
+			c.Replies = append(c.Replies, subject.Reply{
+				Version:    o.row(),
+				From:       o.from,
+				IsLate:     isLate,
+				IsInResult: isIn(result),
+				IsStored:   isStored,
+			})
 		}
 	}
 

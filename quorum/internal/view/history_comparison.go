@@ -90,7 +90,8 @@ func (c *keyChart) describeComparison(x *comparison) *chart.Comparison {
 	for _, id := range c.listWriters(a.clock.Merge(b.clock)) {
 		if order := cmp.Compare(a.clock.At(id), b.clock.At(id)); c.Scheme != version.LastWriter {
 			out.Rows = append(out.Rows,
-				compareRow(chart.Span{Text: c.name(id), Owner: string(id)}, formatCounter(a.clock, a.stars, id), formatCounter(b.clock, b.stars, id), order))
+				compareRow(chart.Span{Text: c.name(id), Owner: string(id)},
+					formatCounter(a.clock, a.stars, id), formatCounter(b.clock, b.stars, id), order))
 		}
 	}
 	out.Remarks = []chart.Text{chart.Say(chart.Plain, c.describeRelation(a, b)), chart.Say(chart.Lit, c.describeDecision(x, a, b))}

@@ -186,7 +186,8 @@ func (c *keyChart) lostPut(v *evidence.WrittenVersion) *check.AckedPut {
 		return c.lost[i]
 	}
 	r := c.find(v.Op)
-	if c.Scheme != version.LastWriter || r == nil || r.op.Name != "put" || r.op.Outcome != engine.OK || c.isReplaced(v) || len(c.holders(v)) > 0 {
+	if c.Scheme != version.LastWriter || r == nil || r.op.Name != "put" ||
+		r.op.Outcome != engine.OK || c.isReplaced(v) || len(c.holders(v)) > 0 {
 		return nil
 	}
 	for later := c.lineage.Newest; later.Index > v.Index; later = later.Previous {

@@ -166,7 +166,8 @@ func (x outdatedRead) describe(w *engine.World) string {
 	case x.kind == backward:
 		return fmt.Sprintf("The read goes back in time: %s gets %s after %s got %s.", reader, result, displayName(w, x.reader.Client), x.value)
 	case x.start != nil:
-		return fmt.Sprintf("Stale read: %s reads %s, although %s was acknowledged before the start.", reader, result, wording.NameValue(x.start.Sibling.Value))
+		return fmt.Sprintf("Stale read: %s reads %s, although %s was acknowledged before the start.",
+			reader, result, wording.NameValue(x.start.Sibling.Value))
 	}
 
 	writer := displayName(w, x.missed.Client)

@@ -31,7 +31,8 @@ func (c *cluster) checkConvergence(w *engine.World, kept persistent.Map[string, 
 					continue
 				}
 				if x != y {
-					return engine.Breaks(fmt.Sprintf("%s and %s have received the same writes of %s, but %s holds %s and %s holds %s", a, b, key, a, x, b, y))
+					return engine.Breaks(fmt.Sprintf("%s and %s have received the same writes of %s, but %s holds %s and %s holds %s",
+						a, b, key, a, x, b, y))
 				}
 				verdict = engine.Holds()
 			}

@@ -73,7 +73,8 @@ func (a authority) onAlter(from engine.NodeID, req alter, fx *engine.Effects) au
 	} else if fx.Explaining() {
 		change := a.describeChange(a.conf.inSync, req.inSync)
 		consequence := a.describeCommitRule(from, req.inSync)
-		fx.Why("alter", a.formatInOrder(from, req.inSync), a.formatInOrder(from, a.conf.inSync), a.conf.number(), string(from), change, consequence)
+		fx.Why("alter", a.formatInOrder(from, req.inSync), a.formatInOrder(from, a.conf.inSync),
+			a.conf.number(), string(from), change, consequence)
 	}
 
 	added := req.inSync &^ a.conf.inSync
@@ -130,7 +131,8 @@ func (a authority) onLocate(from engine.NodeID, m locate, now int64, fx *engine.
 		fx.Why("grant-when-asked", string(from), string(a.conf.leader), strconv.FormatInt(a.conf.leaseExpiry, 10))
 		a = a.electLeader(now, fx)
 	}
-	fx.Why("locate", string(from), a.conf.number(), a.conf.describe(a.settings), leaderName(a.conf.leader), a.formatInOrder(a.conf.leader, a.conf.inSync))
+	fx.Why("locate", string(from), a.conf.number(), a.conf.describe(a.settings),
+		leaderName(a.conf.leader), a.formatInOrder(a.conf.leader, a.conf.inSync))
 	fx.Send(from, located{a.settings, m.id, a.conf})
 	return a
 }

@@ -21,14 +21,16 @@ func (s *settings) needs() []engine.Need {
 func (s *settings) leaderProblems(w *engine.World) []string {
 	a := w.Node(s.authority).(authority)
 	if a.conf.leader == "" {
-		return []string{fmt.Sprintf("there is no eligible leader: in sync are %s, lost are %s%s", s.formatSet(a.conf.inSync), s.formatSet(a.lost), s.electionObstacle(w, a))}
+		return []string{fmt.Sprintf("there is no eligible leader: in sync are %s, lost are %s%s",
+			s.formatSet(a.conf.inSync), s.formatSet(a.lost), s.electionObstacle(w, a))}
 	}
 	leader := w.Node(a.conf.leader).(member)
 	switch {
 	case !w.Up(a.conf.leader):
 		return []string{fmt.Sprintf("%s, which leads epoch %d, is down, and the authority has not noticed", a.conf.leader, a.conf.epoch)}
 	case !leader.isLeader() || leader.conf.epoch != a.conf.epoch:
-		return []string{fmt.Sprintf("%s has not yet learned that it leads epoch %d%s", a.conf.leader, a.conf.epoch, reasonSuffix(unreachableReason(w, s.authority, a.conf.leader)))}
+		return []string{fmt.Sprintf("%s has not yet learned that it leads epoch %d%s",
+			a.conf.leader, a.conf.epoch, reasonSuffix(unreachableReason(w, s.authority, a.conf.leader)))}
 	case leader.leaseExpired(w.Clock(engine.HostID(leader.id))):
 		return []string{fmt.Sprintf("the lease of %s expired at %d, and its clock reads %d%s", leader.id, leader.conf.leaseExpiry,
 			w.Clock(engine.HostID(leader.id)), reasonSuffix(unreachableReason(w, leader.id, s.authority)))}

@@ -111,7 +111,8 @@ func (m member) onTooFar(from engine.NodeID, b tooFar, fx *engine.Effects) membe
 // predecessor in a chain or, with refuse-old-epoch off, any member. A leader follows no one, even
 // while paused.
 func (m member) isFollowerOf(leader engine.NodeID) bool {
-	return m.conf.leader != m.id && m.conf.epoch != 0 && (m.conf.leader == leader || (m.isInChain() && m.predecessor() == leader) || (!m.refuseOldEpoch && m.conf.leader != ""))
+	return m.conf.leader != m.id && m.conf.epoch != 0 &&
+		(m.conf.leader == leader || (m.isInChain() && m.predecessor() == leader) || (!m.refuseOldEpoch && m.conf.leader != ""))
 }
 
 // sendPosition reports the log end offset to the leader. With pull replication, that also fetches

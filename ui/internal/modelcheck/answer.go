@@ -46,12 +46,14 @@ func Searching(p explore.Progress) string {
 	if p.Level == 0 {
 		return phrase("searching")
 	}
-	return phrase("searched", narrate.FormatCount(p.States), strconv.Itoa(p.Depth), strconv.Itoa(int(p.Share()*100)), narrate.FormatCount(p.Rate()))
+	return phrase("searched", narrate.FormatCount(p.States), strconv.Itoa(p.Depth),
+		strconv.Itoa(int(p.Share()*100)), narrate.FormatCount(p.Rate()))
 }
 
 // Expanding describes the progress of a search, for use beside a Bar.
 func Expanding(p explore.Progress) string {
-	return phrase("expanding", narrate.FormatCount(p.States), strconv.Itoa(int(p.Share()*100)), strconv.Itoa(p.Depth), narrate.FormatCount(p.Rate()))
+	return phrase("expanding", narrate.FormatCount(p.States),
+		strconv.Itoa(int(p.Share()*100)), strconv.Itoa(p.Depth), narrate.FormatCount(p.Rate()))
 }
 
 // barWidth is the width of a progress bar, in characters.
@@ -65,7 +67,8 @@ func Bar(share float64) string {
 
 // Walking describes the progress of a batch of random walks, runs in total.
 func Walking(p explore.WalkProgress, runs int) string {
-	return phrase("walking", narrate.FormatCount(p.Runs), narrate.FormatCount(runs), narrate.FormatCount(p.Steps), narrate.FormatCount(p.Rate()))
+	return phrase("walking", narrate.FormatCount(p.Runs), narrate.FormatCount(runs),
+		narrate.FormatCount(p.Steps), narrate.FormatCount(p.Rate()))
 }
 
 // About describes a query: what is asked, and the context needed to word the answer.
@@ -474,7 +477,8 @@ func (a About) describeCost(r *explore.Report) string {
 		phrase("cost", formatStateCount(r.States), narrate.FormatCount(r.Steps), strconv.Itoa(r.Depth), narrate.FormatCount(r.Largest)),
 	}
 	if s := a.Took.Seconds(); s > 0 {
-		parts = append(parts, phrase("speed", fmt.Sprintf("%.2f", s), narrate.FormatCount(int(float64(r.States)/s)), narrate.FormatCount(int(float64(r.Steps)/s))))
+		parts = append(parts,
+			phrase("speed", fmt.Sprintf("%.2f", s), narrate.FormatCount(int(float64(r.States)/s)), narrate.FormatCount(int(float64(r.Steps)/s))))
 	}
 	if r.States >= minStatesForBytes && a.Bytes/uint64(r.States) >= minBytesPerState {
 		parts = append(parts, phrase("memory", narrate.FormatCount(int(a.Bytes)/r.States)))
@@ -522,7 +526,8 @@ func Meter(m *explore.Meter, runs int, timed bool) string {
 		return phrase("reached", m.Property.Name, narrate.FormatCount(len(m.Ticks)), narrate.FormatCount(runs))
 	}
 	median, _ := m.Median()
-	return phrase("meter", m.Property.Name, narrate.FormatCount(len(m.Ticks)), narrate.FormatCount(runs), narrate.FormatCount(median), narrate.FormatCount(m.Ticks[len(m.Ticks)-1]))
+	return phrase("meter", m.Property.Name, narrate.FormatCount(len(m.Ticks)), narrate.FormatCount(runs),
+		narrate.FormatCount(median), narrate.FormatCount(m.Ticks[len(m.Ticks)-1]))
 }
 
 // Reading describes the median and maximum of a gauge at the ends of random runs.

@@ -143,7 +143,9 @@ func (m model) withSmallerModels(w *engine.World, mayChooseCalls bool) []model {
 	if m.property != nil {
 		return []model{smallest, separated, sequential, twoRivals, lowBounds, m}
 	}
-	return []model{smallest, smallest.withAllInvariants(), separated, sequential, twoRivals, lowBounds, lowBounds.withAllInvariants(), oneInvariant, m}
+	return []model{
+		smallest, smallest.withAllInvariants(), separated, sequential, twoRivals, lowBounds, lowBounds.withAllInvariants(), oneInvariant, m,
+	}
 }
 
 // withAllInvariants returns an optional model that is like m, but checks all invariants.

@@ -124,7 +124,8 @@ func matchingPastCalls(w *engine.World, calls []engine.Choice) (past []engine.Ch
 func checkBans(m engine.Menu, n engine.Network) error {
 	for _, b := range m.Never {
 		if n == engine.SentSet && (b.Choice.Verb == engine.DropMsg || b.Choice.Verb == engine.DupMsg) {
-			return fmt.Errorf("'never %s' rules nothing out on network set, where any message may be lost or come twice; expected --net bag", b.Line())
+			return fmt.Errorf("'never %s' rules nothing out on network set, where any message may be lost or come twice; expected --net bag",
+				b.Line())
 		}
 	}
 	return nil

@@ -116,13 +116,25 @@ func (c *Case) hiddenAssumptions() (out []Change) {
 	}
 	out = append(out, widestSettings(sys)...)
 	if losses := diskLosses(sys); m.Crashes != 0 && sparesDisks(c.World) && len(losses) > 1 {
-		out = append(out, Change{What: phrase("disk-crash"), Flags: []Flag{lossFlag(losses)}, editMenu: func(m *engine.Menu) { m.Losses = losses }})
+		out = append(out, Change{
+			What:     phrase("disk-crash"),
+			Flags:    []Flag{lossFlag(losses)},
+			editMenu: func(m *engine.Menu) { m.Losses = losses },
+		})
 	}
 	if c.Report != nil && c.Report.Together {
-		out = append(out, Change{What: phrase("late-replies"), Flags: []Flag{{Name: "rpc", Gone: true}}, editReduce: func(r *explore.Reductions) { r.RPC = false }})
+		out = append(out, Change{
+			What:       phrase("late-replies"),
+			Flags:      []Flag{{Name: "rpc", Gone: true}},
+			editReduce: func(r *explore.Reductions) { r.RPC = false },
+		})
 	}
 	if c.Report != nil && c.Report.Advised {
-		out = append(out, Change{What: phrase("advice", advisoryKinds(sys)), Flags: []Flag{{Name: "full"}}, editReduce: func(r *explore.Reductions) { r.Advisory = false }})
+		out = append(out, Change{
+			What:       phrase("advice", advisoryKinds(sys)),
+			Flags:      []Flag{{Name: "full"}},
+			editReduce: func(r *explore.Reductions) { r.Advisory = false },
+		})
 	}
 	return out
 }
@@ -132,17 +144,29 @@ func (c *Case) largerBounds() []Change {
 	m := c.Menu
 	out := append(c.moreCalls(), c.moreFaults()...)
 	if m.NoFire {
-		out = append(out, Change{What: phrase("more-timers"), Flags: []Flag{{Name: "timers"}}, editMenu: func(m *engine.Menu) { m.NoFire = false }})
+		out = append(out, Change{
+			What:     phrase("more-timers"),
+			Flags:    []Flag{{Name: "timers"}},
+			editMenu: func(m *engine.Menu) { m.NoFire = false },
+		})
 	}
 	if m.InOrder {
 		flags := []Flag{{Name: "in-order", Gone: true}, {Name: "with", Value: "concurrent=true"}}
 		out = append(out, Change{What: phrase("any-order"), Flags: flags, editMenu: func(m *engine.Menu) { m.InOrder = false }})
 	}
 	if m.NoRepair {
-		out = append(out, Change{What: phrase("more-repair"), Flags: []Flag{{Name: "no-repair", Gone: true}, {Name: "with", Value: "repair=true"}}, editMenu: func(m *engine.Menu) { m.NoRepair = false }})
+		out = append(out, Change{
+			What:     phrase("more-repair"),
+			Flags:    []Flag{{Name: "no-repair", Gone: true}, {Name: "with", Value: "repair=true"}},
+			editMenu: func(m *engine.Menu) { m.NoRepair = false },
+		})
 	}
 	for i, b := range m.Never {
-		out = append(out, Change{What: phrase("allowed", b.Line()), Flags: []Flag{{"never", b.Line(), true}}, editMenu: func(m *engine.Menu) { m.Never = slices.Delete(m.Never, i, i+1) }})
+		out = append(out, Change{
+			What:     phrase("allowed", b.Line()),
+			Flags:    []Flag{{"never", b.Line(), true}},
+			editMenu: func(m *engine.Menu) { m.Never = slices.Delete(m.Never, i, i+1) },
+		})
 	}
 	return out
 }
@@ -161,7 +185,11 @@ func widestSettings(sys *engine.System) (out []Change) {
 // clockChange allows n clock advances of up to leap ticks each. If one makes no difference, two are
 // tried next.
 func clockChange(n, leap int) Change {
-	ch := Change{What: describeRaised(n, "tick"), Flags: []Flag{{Name: "ticks", Value: strconv.Itoa(n)}}, editMenu: func(m *engine.Menu) { m.Ticks, m.Leap = n, leap }}
+	ch := Change{
+		What:     describeRaised(n, "tick"),
+		Flags:    []Flag{{Name: "ticks", Value: strconv.Itoa(n)}},
+		editMenu: func(m *engine.Menu) { m.Ticks, m.Leap = n, leap },
+	}
 	if leap > 1 {
 		ch.What = phrase(map[int]string{1: "a-leap", 2: "two-leaps"}[n], strconv.Itoa(leap))
 		ch.Flags = append(ch.Flags, Flag{Name: "leap", Value: strconv.Itoa(leap)})
@@ -202,7 +230,11 @@ func (c *Case) raiseLimit(i, n int) Change {
 // limitChange sets the limit called name, at index i of Menu.Bounds, to n.
 func limitChange(i int, name string, n int) Change {
 	words := fmt.Sprintf("%s=%d", name, n)
-	return Change{What: formatLimit(name, n), Flags: []Flag{{Name: "limit", Value: words}}, editMenu: func(m *engine.Menu) { m.Bounds[i] = engine.Bound{Limit: name, N: n} }}
+	return Change{
+		What:     formatLimit(name, n),
+		Flags:    []Flag{{Name: "limit", Value: words}},
+		editMenu: func(m *engine.Menu) { m.Bounds[i] = engine.Bound{Limit: name, N: n} },
+	}
 }
 
 // diskLosses returns every kind of state that a crash can lose, volatile state first.
@@ -231,7 +263,12 @@ func (c *Case) moreCalls() (out []Change) {
 			continue
 		}
 		line := formatCall(call)
-		out = append(out, Change{What: phrase("once-more", line), group: phrase("a-call"), Flags: []Flag{{Name: "call", Value: line}}, editMenu: func(m *engine.Menu) { m.Calls = WithCalls(c.World, m.Calls, []engine.Choice{call}) }})
+		out = append(out, Change{
+			What:     phrase("once-more", line),
+			group:    phrase("a-call"),
+			Flags:    []Flag{{Name: "call", Value: line}},
+			editMenu: func(m *engine.Menu) { m.Calls = WithCalls(c.World, m.Calls, []engine.Choice{call}) },
+		})
 	}
 	return out
 }
@@ -257,9 +294,17 @@ func (c *Case) moreFaults() (out []Change) {
 		if n == engine.Any+1 || !f.on(network) || (f.word == "tick" && !(c.Menu.Ticks > 0 && sys.Clocks())) {
 			continue
 		}
-		ch := Change{What: describeRaised(n, f.word), Flags: []Flag{{Name: f.flag, Value: strconv.Itoa(n)}}, editMenu: func(m *engine.Menu) { *f.n(m) = n }}
+		ch := Change{
+			What:     describeRaised(n, f.word),
+			Flags:    []Flag{{Name: f.flag, Value: strconv.Itoa(n)}},
+			editMenu: func(m *engine.Menu) { *f.n(m) = n },
+		}
 		if losses := diskLosses(sys); f.word == "crash" && n == 1 && sparesDisks(c.World) && len(losses) > 1 {
-			ch.next = &Change{What: phrase("disk-crash"), Flags: []Flag{ch.Flags[0], lossFlag(losses)}, editMenu: func(m *engine.Menu) { m.Crashes, m.Losses = 1, losses }}
+			ch.next = &Change{
+				What:     phrase("disk-crash"),
+				Flags:    []Flag{ch.Flags[0], lossFlag(losses)},
+				editMenu: func(m *engine.Menu) { m.Crashes, m.Losses = 1, losses },
+			}
 		}
 		out = append(out, ch)
 	}

@@ -50,7 +50,8 @@ func (c *Case) Smaller(ctx context.Context) (s Smaller) {
 	}
 	s.Tried = c.tighterBounds()
 	s.Decided = slices.DeleteFunc(s.Decided, func(o *Other) bool { // keep the largest of each group
-		return o.group != "" && slices.ContainsFunc(s.Decided, func(p *Other) bool { return p.group == o.group && p.Report.States > o.Report.States })
+		isLarger := func(p *Other) bool { return p.group == o.group && p.Report.States > o.Report.States }
+		return o.group != "" && slices.ContainsFunc(s.Decided, isLarger)
 	})
 	slices.SortStableFunc(s.Decided, func(a, b *Other) int { return a.Report.States - b.Report.States })
 	s.Decided = s.Decided[max(0, len(s.Decided)-maxDecidedShown):] // the largest are the most informative
@@ -103,8 +104,12 @@ func (c *Case) tighterBounds() (out []Change) {
 
 // newLimitChange bounds a limit that had no bound.
 func newLimitChange(name string, n int) Change {
-	return Change{What: phrase("with", formatLimit(name, n)), group: name, Flags: []Flag{{Name: "limit", Value: fmt.Sprintf("%s=%d", name, n)}},
-		editMenu: func(m *engine.Menu) { m.Bounds = append(m.Bounds, engine.Bound{Limit: name, N: n}) }}
+	return Change{
+		What:     phrase("with", formatLimit(name, n)),
+		group:    name,
+		Flags:    []Flag{{Name: "limit", Value: fmt.Sprintf("%s=%d", name, n)}},
+		editMenu: func(m *engine.Menu) { m.Bounds = append(m.Bounds, engine.Bound{Limit: name, N: n}) },
+	}
 }
 
 // fewerCalls returns a change for each remaining call that bans it.
@@ -132,7 +137,11 @@ func fewerNodes(sys *engine.System) (out []Change) {
 			continue
 		}
 		if less, err := engine.New(sys.Protocol(), cfg); err == nil && len(less.System().Nodes()) < len(sys.Nodes()) {
-			out = append(out, Change{What: phrase("with", prose.Count(n-1, p.SingularName(), p.Name)), Flags: []Flag{{Name: "with", Value: words}}, settings: words})
+			out = append(out, Change{
+				What:     phrase("with", prose.Count(n-1, p.SingularName(), p.Name)),
+				Flags:    []Flag{{Name: "with", Value: words}},
+				settings: words,
+			})
 		}
 	}
 	return out
@@ -196,7 +205,11 @@ func (c *Case) fewerFaults() (out []Change) {
 			continue
 		}
 		n = max(n, 0)
-		out = append(out, Change{What: phrase("with", formatBudget(n, f.word)), Flags: []Flag{{Name: f.flag, Value: strconv.Itoa(n)}}, editMenu: func(m *engine.Menu) { *f.n(m) = n }})
+		out = append(out, Change{
+			What:     phrase("with", formatBudget(n, f.word)),
+			Flags:    []Flag{{Name: f.flag, Value: strconv.Itoa(n)}},
+			editMenu: func(m *engine.Menu) { *f.n(m) = n },
+		})
 	}
 	return out
 }

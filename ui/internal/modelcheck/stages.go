@@ -52,7 +52,13 @@ func stageNotes(r *explore.Report, w *engine.World, a About) (out []string) {
 
 // withinBudget reports whether the faults of a run fit the budgets of m.
 func withinBudget(m engine.Menu, run []engine.Choice) bool {
-	left := map[engine.Verb]int{engine.CrashHost: m.Crashes, engine.DropMsg: m.Drops, engine.DupMsg: m.Dups, engine.CutLink: m.Cuts, engine.AdvanceClock: m.Ticks}
+	left := map[engine.Verb]int{
+		engine.CrashHost:    m.Crashes,
+		engine.DropMsg:      m.Drops,
+		engine.DupMsg:       m.Dups,
+		engine.CutLink:      m.Cuts,
+		engine.AdvanceClock: m.Ticks,
+	}
 	for _, c := range run {
 		verb := c.Verb
 		switch verb {

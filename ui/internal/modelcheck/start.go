@@ -26,7 +26,9 @@ func Break(ctx context.Context, from *timeline.Point, p *engine.Property, w *eng
 }
 
 // findViolation is like Break, but returns the first violation that it finds.
-func findViolation(ctx context.Context, from *timeline.Point, p *engine.Property, w *engine.World, o explore.Options) (*explore.Report, error) {
+func findViolation(
+	ctx context.Context, from *timeline.Point, p *engine.Property, w *engine.World, o explore.Options,
+) (*explore.Report, error) {
 	r := &explore.Report{States: 1, Largest: 1, Network: w.System().Config().Network}
 	asked := invariantsAsked(from, p)
 	if p == nil && o.Invariants != nil {

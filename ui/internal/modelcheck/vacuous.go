@@ -160,6 +160,11 @@ func unmetContext(w *engine.World) (context.Context, context.CancelFunc) {
 
 // isReachable reports whether a small search from w finds a state in which x holds.
 func isReachable(ctx context.Context, w *engine.World, x *script.Expr) bool {
-	r, err := explore.Search(ctx, w, explore.Options{Goal: x.Holds, Reads: x.Reads(), Budget: unmetStates, Reduce: explore.Reductions{RPC: true}})
+	r, err := explore.Search(ctx, w, explore.Options{
+		Goal:   x.Holds,
+		Reads:  x.Reads(),
+		Budget: unmetStates,
+		Reduce: explore.Reductions{RPC: true},
+	})
 	return err == nil && r.Found
 }

@@ -94,7 +94,13 @@ func (s *Session) explainDenial(c engine.Choice, menu *engine.Menu) string {
 			spent = append([]string{fmt.Sprintf("%s in step %d", p.State().Protocol().Named(p.Choice.Line()), p.Step)}, spent...)
 		}
 	}
-	if budget := map[engine.Verb]int{engine.CrashHost: menu.Crashes, engine.DropMsg: menu.Drops, engine.DupMsg: menu.Dups, engine.CutLink: menu.Cuts}[c.Verb]; budget > 0 && len(spent) >= budget {
+	budgets := map[engine.Verb]int{
+		engine.CrashHost: menu.Crashes,
+		engine.DropMsg:   menu.Drops,
+		engine.DupMsg:    menu.Dups,
+		engine.CutLink:   menu.Cuts,
+	}
+	if budget := budgets[c.Verb]; budget > 0 && len(spent) >= budget {
 		return fmt.Sprintf(msgSpent, c.Verb, strings.Join(spent, ", "))
 	}
 	if s.Lesson.IsInExercise() {

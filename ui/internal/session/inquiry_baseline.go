@@ -80,7 +80,9 @@ func (in *Inquiry) findDeparture() (departure *timeline.Point, rest []script.Ent
 }
 
 // baselineSteps returns the steps that lead to end, with their marks and the given notes, and then those of rest.
-func (in *Inquiry) baselineSteps(end *timeline.Point, rest []script.Entry, notes map[*timeline.Point][]script.Entry) (steps []baselineStep) {
+func (in *Inquiry) baselineSteps(
+	end *timeline.Point, rest []script.Entry, notes map[*timeline.Point][]script.Entry,
+) (steps []baselineStep) {
 	for _, p := range end.Line()[1 : end.Step+1] {
 		entries := in.session.Inputs.EntriesFor(p)
 		steps = append(steps, baselineStep{

@@ -262,13 +262,14 @@ func (in *Inquiry) StartReachabilityQuery(goal string) (search func() SearchResu
 		return nil, err
 	}
 	about := modelcheck.About{Goal: goal, Exercise: in.session.Lesson.IsInExercise()}
-	return in.startQuery(here, about, func(ctx context.Context, w *engine.World, o explore.Options) (r, unrepaired *explore.Report, err error) {
-		if err := x.CheckKeys(w); err != nil {
-			return nil, nil, err
-		}
-		o.Goal, o.Reads = x.Holds, x.Reads()
-		return about.Reach(ctx, w, o)
-	})
+	return in.startQuery(here, about,
+		func(ctx context.Context, w *engine.World, o explore.Options) (r, unrepaired *explore.Report, err error) {
+			if err := x.CheckKeys(w); err != nil {
+				return nil, nil, err
+			}
+			o.Goal, o.Reads = x.Holds, x.Reads()
+			return about.Reach(ctx, w, o)
+		})
 }
 
 // StartKnowledgeQuery is like StartSafetyQuery, but asks for a state, reachable from the start, that node cannot
@@ -280,11 +281,12 @@ func (in *Inquiry) StartKnowledgeQuery(node engine.NodeID, value string) (search
 		return nil, err
 	}
 	about := modelcheck.About{Goal: value, Node: node, Called: outlook.NameWithRole(here.System(), node)}
-	return in.startQuery(in.session.Timeline.Start(), about, func(ctx context.Context, w *engine.World, o explore.Options) (r, _ *explore.Report, err error) {
-		o.Reads = x.Reads()
-		r, err = explore.Unknown(ctx, w, here, node, x.Eval, o)
-		return r, nil, err
-	})
+	return in.startQuery(in.session.Timeline.Start(), about,
+		func(ctx context.Context, w *engine.World, o explore.Options) (r, _ *explore.Report, err error) {
+			o.Reads = x.Reads()
+			r, err = explore.Unknown(ctx, w, here, node, x.Eval, o)
+			return r, nil, err
+		})
 }
 
 // searchFunc runs a search from w. It may return the report of a second, related search.

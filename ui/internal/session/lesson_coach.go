@@ -141,7 +141,8 @@ func searchGoal(ctx context.Context, w *engine.World, o explore.Options) *goalPa
 // That network has every run of the exercise, but stays finite where heartbeats would pile up. It
 // cannot decide a goal or a ban that may depend on the messages in flight.
 func isRuledOut(ctx context.Context, w *engine.World, o explore.Options) bool {
-	if o.Reads == nil || o.Reads.Flight || slices.ContainsFunc(w.System().Config().Menu.Never, isConditional) || modelcheck.Network(w) != engine.SentSet {
+	if o.Reads == nil || o.Reads.Flight || slices.ContainsFunc(w.System().Config().Menu.Never, isConditional) ||
+		modelcheck.Network(w) != engine.SentSet {
 		return false
 	}
 	o.Reduce = explore.Reductions{Unobserved: true}
@@ -253,7 +254,8 @@ func (l *Lesson) currentGuides() []script.Guide {
 
 // currentGuide returns the index of the first guide that holds at the cursor, or -1.
 func (l *Lesson) currentGuide() int {
-	return slices.IndexFunc(l.currentGuides(), func(g script.Guide) bool { return l.session.expressions.holdsAt(g.When, l.session.Timeline.Cursor()) })
+	holdsNow := func(g script.Guide) bool { return l.session.expressions.holdsAt(g.When, l.session.Timeline.Cursor()) }
+	return slices.IndexFunc(l.currentGuides(), holdsNow)
 }
 
 // stateHints is TakeHint for goals whose hints depend on the state. A challenge declares the last hint,

@@ -78,7 +78,15 @@ func (r *Reader) RoutineSteps() (cards []Card) {
 	staged, decision := row[max(0, at-1)], r.Run.Lesson.decisionBehind(row[at].Point)
 	for p := row[at].Point; p != decision; {
 		p = p.Parent
-		cards = append(cards, Card{Kind: ExerciseCard, Routine: true, Point: p, Diagram: staged.Diagram, Grid: staged.Grid, History: staged.History, Hidden: staged.Hidden})
+		cards = append(cards, Card{
+			Kind:    ExerciseCard,
+			Routine: true,
+			Point:   p,
+			Diagram: staged.Diagram,
+			Grid:    staged.Grid,
+			History: staged.History,
+			Hidden:  staged.Hidden,
+		})
 	}
 	slices.Reverse(cards)
 	r.Run.Lesson.captionNews(cards)

@@ -94,7 +94,9 @@ func LoadSavedPlace(lesson string) (at userdata.Place, kept *script.Script) {
 
 // OpenScene opens a scene of a lesson at a step, a mark or a point. If to is empty, it resumes at the
 // saved place was, provided that scene is the first one or the saved one.
-func OpenScene(l presets.Lesson, scene int, to string, was userdata.Place, kept *script.Script, open func(presets.Preset) (*Session, error)) (r *Reader, msg string, err error) {
+func OpenScene(
+	l presets.Lesson, scene int, to string, was userdata.Place, kept *script.Script, open func(presets.Preset) (*Session, error),
+) (r *Reader, msg string, err error) {
 	if to == "" && was.Scene != "" && (scene == 0 || was.Scene == l.Scenes[scene].Name) {
 		return ReopenAtPlace(l, was, kept, open)
 	}
@@ -106,7 +108,9 @@ func OpenScene(l presets.Lesson, scene int, to string, was userdata.Place, kept 
 
 // ReopenAtPlace reopens a lesson at a saved place. kept is that place's recording, or nil. If the lesson
 // has changed since, ReopenAtPlace goes to a nearby card and says so in msg.
-func ReopenAtPlace(l presets.Lesson, to userdata.Place, kept *script.Script, open func(presets.Preset) (*Session, error)) (r *Reader, msg string, err error) {
+func ReopenAtPlace(
+	l presets.Lesson, to userdata.Place, kept *script.Script, open func(presets.Preset) (*Session, error),
+) (r *Reader, msg string, err error) {
 	// The scenes are sorted by name. If the saved one has been removed, the student goes on with the next.
 	scene := max(0, slices.IndexFunc(l.Scenes, func(p presets.Preset) bool { return p.Name >= to.Scene }))
 	if l.Scenes[scene].Name != to.Scene && scene > 0 {
@@ -170,7 +174,9 @@ func reachesExercise(kept, scene *script.Script) bool {
 
 // ReopenFromRecording opens the lesson that recording kept belongs to, at its end or at the point at.At. ok is
 // false if it is not a recording of an unmodified built-in lesson.
-func ReopenFromRecording(kept *script.Script, at userdata.Place, open func(presets.Preset) (*Session, error)) (r *Reader, msg string, ok bool) {
+func ReopenFromRecording(
+	kept *script.Script, at userdata.Place, open func(presets.Preset) (*Session, error),
+) (r *Reader, msg string, ok bool) {
 	name, digest, _ := strings.Cut(kept.Head.From, " ")
 	p, ok := presets.Find(name)
 	if !ok || kept.Head.Encoding == 0 || p.Name != name {

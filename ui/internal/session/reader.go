@@ -152,7 +152,14 @@ func (r *Reader) Cards() []Card {
 		return row
 	}
 	staging := r.Run.Lesson.stager.last
-	last := Card{Kind: ExerciseCard, Point: r.Run.Timeline.Cursor(), Diagram: row[len(row)-1].Diagram, Grid: isGrid(staging.picture), History: historyName(staging.picture), Hidden: staging.hidden}
+	last := Card{
+		Kind:    ExerciseCard,
+		Point:   r.Run.Timeline.Cursor(),
+		Diagram: row[len(row)-1].Diagram,
+		Grid:    isGrid(staging.picture),
+		History: historyName(staging.picture),
+		Hidden:  staging.hidden,
+	}
 	switch x := &r.Run.Lesson.exercise; {
 	case r.Run.NextUnrevealedMove() != nil:
 		return row

@@ -135,7 +135,8 @@ func (s *Session) goToSavedPosition() {
 	}
 
 	// The later steps were taken without the inputs that are pending here, or have been undone.
-	if len(recfile.WithoutKind(saved.Pending, script.WhatIf)) > 0 || (last.Move.Entry != nil && last.Move.Entry.Hides == script.Undone && s.Timeline.Next() == nil) {
+	if len(recfile.WithoutKind(saved.Pending, script.WhatIf)) > 0 ||
+		(last.Move.Entry != nil && last.Move.Entry.Hides == script.Undone && s.Timeline.Next() == nil) {
 		s.History.TruncateLine()
 	}
 }

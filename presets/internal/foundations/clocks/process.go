@@ -58,7 +58,10 @@ type process struct {
 func (p process) AppendTo(b []byte) []byte { return engine.AppendState(b, p) }
 
 func (p process) Fields() []engine.Field {
-	return []engine.Field{{ID: "lamport", Text: strconv.Itoa(p.lamport), Durable: true}, {ID: "vector", Text: p.vector.String(), Durable: true}}
+	return []engine.Field{
+		{ID: "lamport", Text: strconv.Itoa(p.lamport), Durable: true},
+		{ID: "vector", Text: p.vector.String(), Durable: true},
+	}
 }
 
 func (p process) Step(in engine.Input, fx *engine.Effects) engine.Node {

@@ -201,7 +201,8 @@ func (c *column) finish() drawing {
 
 // writeSVG wraps the drawing in w in an SVG document whose display size is multiplied by scale.
 func writeSVG(out io.Writer, w *vector.Writer, title string, width, height int, scale float64, ascii bool) error {
-	text := fmt.Sprintf(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" width="%.0f" height="%.0f" font-family="Arial, Helvetica, 'Liberation Sans', sans-serif" font-size="16">`+"\n<title>%s</title>\n"+`<rect width="%d" height="%d" fill="%s"/>`+"\n%s</svg>\n",
+	text := fmt.Sprintf(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" width="%.0f" height="%.0f" font-family="Arial, Helvetica, 'Liberation Sans', sans-serif" font-size="16">`+
+		"\n<title>%s</title>\n"+`<rect width="%d" height="%d" fill="%s"/>`+"\n%s</svg>\n",
 		width, height, scale*float64(width), scale*float64(height), escapeXML(title), width, height, w.Paper, w.String())
 	if ascii {
 		text = prose.EscapeNonASCII(text, prose.CharacterReference)

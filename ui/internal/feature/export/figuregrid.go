@@ -105,7 +105,8 @@ func (f *Figure) buildScene(p *Panel, axis *diagram.Axis, names entryNames, key 
 // removeMessages empties a row's inbox. If keepFresh is set, the values that the last step sent stay.
 func removeMessages(x *diagram.Row, keepFresh bool) {
 	x.Held = slices.DeleteFunc(x.Held, func(h diagram.Held) bool {
-		return h.InFlight && !(keepFresh && slices.ContainsFunc(x.Inbox, func(m diagram.InboxEntry) bool { return m.New && m.Message == h.Message }))
+		isFresh := func(m diagram.InboxEntry) bool { return m.New && m.Message == h.Message }
+		return h.InFlight && !(keepFresh && slices.ContainsFunc(x.Inbox, isFresh))
 	})
 	x.Inbox = nil
 }

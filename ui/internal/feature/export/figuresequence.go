@@ -220,7 +220,8 @@ func (v vocabulary) reword(text string) string {
 		id := strings.Trim(word, "'.,:;")
 		words[i] = strings.Replace(word, id, diagram.Unnumbered(id), 1)
 		client, number, _ := strings.Cut(id, ".")
-		if role := v.world.System().Role(engine.NodeID(client)); role != nil && role.Client && number != "" && strings.Trim(number, "x0123456789") == "" {
+		role := v.world.System().Role(engine.NodeID(client))
+		if role != nil && role.Client && number != "" && strings.Trim(number, "x0123456789") == "" {
 			words[i] = strings.Replace(word, id, v.world.System().Protocol().NodeName(engine.NodeID(client)), 1)
 		}
 	}

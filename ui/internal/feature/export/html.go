@@ -24,7 +24,12 @@ func (f *Film) HTML(out io.Writer) error {
 	}
 
 	for frame := range f.Frames {
-		picture := cards.Card{At: "@" + frame.Branch + strconv.Itoa(frame.Step), Step: frame.Step, Wide: f.W * glyph.W, High: (f.H - f.Foot) * glyph.H}
+		picture := cards.Card{
+			At:   "@" + frame.Branch + strconv.Itoa(frame.Step),
+			Step: frame.Step,
+			Wide: f.W * glyph.W,
+			High: (f.H - f.Foot) * glyph.H,
+		}
 		for shape := range strings.Lines(f.drawScreen(frame, f.H-f.Foot)) {
 			n, known := indexes[shape]
 			if !known {

@@ -77,7 +77,12 @@ type itfFact struct {
 // the state after each step.
 func ITF(out io.Writer, r *transcript.Run, s Stretch) error {
 	t := itfTrace{
-		Meta: map[string]any{"format": "ITF", "varTypes": itfVarTypes, "description": narrate.Clean(r.Script.Head.Title), "source": narrate.Clean(r.Script.File)},
+		Meta: map[string]any{
+			"format":      "ITF",
+			"varTypes":    itfVarTypes,
+			"description": narrate.Clean(r.Script.Head.Title),
+			"source":      narrate.Clean(r.Script.File),
+		},
 		Vars: []string{"action", "nodes", "up", "flight", "cuts", "facts", "told", "broken"},
 	}
 	for _, n := range r.Start.System().Config().Names {
@@ -111,7 +116,16 @@ func ITF(out io.Writer, r *transcript.Run, s Stretch) error {
 
 func newITFState(p *timeline.Point, index int) itfState {
 	w := p.World
-	st := itfState{Meta: map[string]any{"index": index}, Nodes: itfMap{[][2]any{}}, Up: itfSet{[]any{}}, Flight: itfFlight(w), Cuts: itfSet{[]any{}}, Facts: itfSet{[]any{}}, Responses: itfSet{[]any{}}, Broken: itfSet{[]any{}}}
+	st := itfState{
+		Meta:      map[string]any{"index": index},
+		Nodes:     itfMap{[][2]any{}},
+		Up:        itfSet{[]any{}},
+		Flight:    itfFlight(w),
+		Cuts:      itfSet{[]any{}},
+		Facts:     itfSet{[]any{}},
+		Responses: itfSet{[]any{}},
+		Broken:    itfSet{[]any{}},
+	}
 	if p.Parent != nil {
 		st.Action = narrate.Clean(p.Choice.Line())
 	}
@@ -143,7 +157,8 @@ func newITFState(p *timeline.Point, index int) itfState {
 	for _, op := range w.History().Ops() {
 		if op.Outcome != engine.Pending {
 			call := strings.Join(append([]string{op.Name}, op.Args...), " ")
-			st.Responses.Set = append(st.Responses.Set, itfOp{op.ID, string(op.Client), narrate.Clean(call), op.Outcome.String(), narrate.Clean(op.Value)})
+			st.Responses.Set = append(st.Responses.Set,
+				itfOp{op.ID, string(op.Client), narrate.Clean(call), op.Outcome.String(), narrate.Clean(op.Value)})
 		}
 	}
 	for i, property := range w.System().Properties() {

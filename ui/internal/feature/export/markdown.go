@@ -114,7 +114,8 @@ func (m *markdownWriter) writeHeader(events []script.Event) {
 	if head.Summary != "" {
 		m.printf("%s\n\n", m.escapeText(head.Summary))
 	}
-	m.printf("*%s: %s; %s*\n\n", m.escapeText(sys.Protocol().Name), m.escapeText(narrate.DescribeRoles(sys)), m.escapeText(narrate.RulesInForce(sys)))
+	m.printf("*%s: %s; %s*\n\n", m.escapeText(sys.Protocol().Name),
+		m.escapeText(narrate.DescribeRoles(sys)), m.escapeText(narrate.RulesInForce(sys)))
 	for _, note := range sys.Notes() {
 		m.printf("*%s*\n\n", m.escapeText(note))
 	}

@@ -133,7 +133,8 @@ func (s *screenSVG) addText(l *styleLayer, cells []canvas.Glyph, x, top float64)
 	if n == 0 {
 		return 1 // a space
 	}
-	l.texts = fmt.Appendf(l.texts, `<text x="%g" y="%g" textLength="%d">%s</text>`+"\n", x, top+textBaseline, n*glyph.W, escapeXML(s.film.maybeASCII(text)))
+	l.texts = fmt.Appendf(l.texts, `<text x="%g" y="%g" textLength="%d">%s</text>`+"\n",
+		x, top+textBaseline, n*glyph.W, escapeXML(s.film.maybeASCII(text)))
 	return n
 }
 

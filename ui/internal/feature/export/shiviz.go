@@ -21,7 +21,15 @@ const networkHost, networkHostAlt = "network", "(network)"
 
 // jsObjectMembers are the properties that every JavaScript object inherits. ShiViz stores hosts in
 // objects, and would mistake these names for existing hosts.
-var jsObjectMembers = []string{"constructor", "hasOwnProperty", "isPrototypeOf", "propertyIsEnumerable", "toLocaleString", "toString", "valueOf"}
+var jsObjectMembers = []string{
+	"constructor",
+	"hasOwnProperty",
+	"isPrototypeOf",
+	"propertyIsEnumerable",
+	"toLocaleString",
+	"toString",
+	"valueOf",
+}
 
 // ErrNoEvents is returned by ShiViz for a range without steps, since ShiViz cannot open an empty
 // log.

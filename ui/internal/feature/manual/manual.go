@@ -45,7 +45,11 @@ func Pages(scenes []string) []Page {
 		fmt.Fprintf(&index, "<dt><a href=\"%s.html\">%s</a></dt>\n<dd>%s</dd>\n", name, pageTitle(text), headingLinks(name, body))
 	}
 	return append(out,
-		Page{"index.html", renderPage("The manual", "", "<h1>The manual</h1>\n<dl>\n"+index.String()+"<dt><a href=\"licenses.html\">Licences</a></dt>\n<dd></dd>\n</dl>\n")},
+		Page{
+			"index.html",
+			renderPage("The manual", "",
+				"<h1>The manual</h1>\n<dl>\n"+index.String()+"<dt><a href=\"licenses.html\">Licences</a></dt>\n<dd></dd>\n</dl>\n"),
+		},
 		Page{"licenses.html", renderPage("Licences", "", "<h1>Licences</h1>\n<pre>"+html.EscapeString(licenses.Text)+"</pre>\n")},
 	)
 }
@@ -129,7 +133,8 @@ func renderImage(block string, scenes []string) string {
 	// The style sheet shows one of the frames, and only that one loads. The front page forwards to the scenario's cards.
 	// A page that finds the frame's name saves nothing.
 	player := func(class, page string) string {
-		return fmt.Sprintf(`<iframe name="synod-player" class="%s" loading="lazy" title="%s" src="../%s#%s@%s"></iframe>`, class, alt, page, words[1], step)
+		return fmt.Sprintf(`<iframe name="synod-player" class="%s" loading="lazy" title="%s" src="../%s#%s@%s"></iframe>`,
+			class, alt, page, words[1], step)
 	}
 	return out + "<details><summary>Play it here</summary>" + player("terminal", "all.html") + player("cards", "index.html") + "</details>\n"
 }

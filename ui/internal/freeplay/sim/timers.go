@@ -39,7 +39,8 @@ func (sc *schedule) scheduleTimers(before []countdown, step *engine.Step) {
 				continue
 			}
 			var c countdown
-			if i := slices.IndexFunc(before, func(c countdown) bool { return c.node == n.ID && c.Timer == t }); i >= 0 && !step.Rearmed(n.ID, t.Name) {
+			isSameTimer := func(c countdown) bool { return c.node == n.ID && c.Timer == t }
+			if i := slices.IndexFunc(before, isSameTimer); i >= 0 && !step.Rearmed(n.ID, t.Name) {
 				c = before[i]
 			} else {
 				c = sc.startCountdown(n.ID, t, role.Timer(t.Name))

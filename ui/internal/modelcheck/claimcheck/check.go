@@ -69,7 +69,8 @@ func (s *searchStart) replayOn(time *timeline.Timeline) error {
 	}
 	for _, p := range s.at.Line()[1:] {
 		if err := take(p); err != nil {
-			return fmt.Errorf("with that change the run does not reach this point, because at step %d it %w; expected the claim from the start", p.Step, err)
+			return fmt.Errorf("with that change the run does not reach this point, because at step %d it %w; expected the claim from the start",
+				p.Step, err)
 		}
 	}
 	s.at, s.next = time.Cursor(), nil
@@ -88,7 +89,11 @@ func (ck *checker) claimError(p *Proof, err error) error {
 	if errors.As(err, &e) {
 		err = errors.New(e.Problem)
 	}
-	return &script.Error{File: ck.script.File, Line: p.Question.Line, Problem: fmt.Sprintf("'%s' claims '%s', which cannot be checked: %s", p.Said(), p.Claim(), err)}
+	return &script.Error{
+		File:    ck.script.File,
+		Line:    p.Question.Line,
+		Problem: fmt.Sprintf("'%s' claims '%s', which cannot be checked: %s", p.Said(), p.Claim(), err),
+	}
 }
 
 // checkAtPoints sets p.Holds if the claim holds at any of the points.
@@ -132,7 +137,9 @@ func (ck *checker) checkSafety(start *searchStart, p *Proof) error {
 
 // tryBeyondLimits returns the report of a search that finds a run just beyond a default limit which
 // cut off the search r from w. If there is none, it returns r.
-func (ck *checker) tryBeyondLimits(start *searchStart, about modelcheck.About, w *engine.World, o explore.Options, r *explore.Report) *explore.Report {
+func (ck *checker) tryBeyondLimits(
+	start *searchStart, about modelcheck.About, w *engine.World, o explore.Options, r *explore.Report,
+) *explore.Report {
 	c := modelcheck.Case{About: about, At: start.at, Menu: start.menu, World: w, Options: o, Report: r}
 	if beyond := c.BeyondLimits(ck.ctx); beyond != nil {
 		return beyond.Report
@@ -160,7 +167,8 @@ func (ck *checker) checkKnowledge(start *searchStart, p *Proof) error {
 		return err
 	}
 	if r.Unmatched && r.Exhausted {
-		return fmt.Errorf("the model checker reaches no state that %s cannot distinguish from this one; expected other bounds, such as with crashes=1", c.Node)
+		return fmt.Errorf(
+			"the model checker reaches no state that %s cannot distinguish from this one; expected other bounds, such as with crashes=1", c.Node)
 	}
 	r = ck.tryBeyondLimits(start, about, w, o, r)
 	p.recordSearch(w, r, r.Found, c.Way == script.CannotKnow)

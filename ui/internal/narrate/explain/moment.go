@@ -138,7 +138,8 @@ func (f momentFinder) withRankedNews(m Moment) Moment {
 		}
 
 		did, why, _ := rule.Ranked()
-		news := ranked.Join(did, why).AtLeast(ranked.Request).Map(func(template string) string { return narrate.Clean(narrate.Fill(f.step, applied, template)) })
+		fillTemplate := func(template string) string { return narrate.Clean(narrate.Fill(f.step, applied, template)) }
+		news := ranked.Join(did, why).AtLeast(ranked.Request).Map(fillTemplate)
 		if news != nil {
 			reason := m.RankedReason()
 			m.SetReason(ranked.Join(reason, news.Without(reason.Add(ranked.Action, m.Headline))))
@@ -561,7 +562,15 @@ func (f momentFinder) findDeclaredFact() (Moment, bool) {
 		fill := func(template string) string {
 			return narrate.Clean(narrate.WithDisplayNamesIn(f.at.State(), f.fillFact(template, kind, i)))
 		}
-		return Moment{Kind: Decided, ID: kind.ID, IsDeclared: true, Headline: fill(kind.Headline), Reason: fill(kind.Reason), Mark: fill(kind.Mark), Nodes: f.actingNode()}, true
+		return Moment{
+			Kind:       Decided,
+			ID:         kind.ID,
+			IsDeclared: true,
+			Headline:   fill(kind.Headline),
+			Reason:     fill(kind.Reason),
+			Mark:       fill(kind.Mark),
+			Nodes:      f.actingNode(),
+		}, true
 	}
 	return Moment{}, false
 }

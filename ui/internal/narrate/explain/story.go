@@ -39,7 +39,8 @@ func buildStory(account narrate.Account, m Moment) Story {
 
 	narration := s.Account.Sentence
 	faultEffect := s.Effect.String()
-	s.Events = slices.DeleteFunc(s.EventsBesideReason(), func(e narrate.Event) bool { return e.Kind == narrate.Blocked }) // faultEffect has its text
+	// faultEffect has its text.
+	s.Events = slices.DeleteFunc(s.EventsBesideReason(), func(e narrate.Event) bool { return e.Kind == narrate.Blocked })
 
 	// Most moments only repeat the step's narration. A violation, or a headline by the protocol, adds to it.
 	hasOwnCaption := m.Headline != "" && (m.IsDeclared || m.Kind == Violation)

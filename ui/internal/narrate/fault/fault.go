@@ -23,9 +23,17 @@ var (
 	Delay     = &Kind{Noun: "delay", Verb: "delay", Past: "delayed", Mark: "delayed", Key: "#", Repair: Release}
 	Crash     = &Kind{Step: engine.CrashHost, Noun: "crash", Verb: "crash", Past: "crashed", Mark: "down", Key: "x", Repair: Restart}
 	Cut       = &Kind{Step: engine.CutLink, Noun: "cut", Verb: "cut", Past: "cut", Mark: "cut", Key: "c", Repair: Heal}
-	Partition = &Kind{Step: engine.PartitionHosts, Noun: "partition", Verb: "partition", Past: "partitioned", Mark: "cut off", Key: "c", Repair: Heal}
-	Timeout   = &Kind{Step: engine.FireTimer, Noun: "timeout", Verb: "time out", Past: "timed out", Mark: "timed out", Key: "*"}
-	Clock     = &Kind{Step: engine.AdvanceClock, Noun: "clock change", Verb: "advance", Past: "advanced", Mark: "ahead"}
+	Partition = &Kind{
+		Step:   engine.PartitionHosts,
+		Noun:   "partition",
+		Verb:   "partition",
+		Past:   "partitioned",
+		Mark:   "cut off",
+		Key:    "c",
+		Repair: Heal,
+	}
+	Timeout = &Kind{Step: engine.FireTimer, Noun: "timeout", Verb: "time out", Past: "timed out", Mark: "timed out", Key: "*"}
+	Clock   = &Kind{Step: engine.AdvanceClock, Noun: "clock change", Verb: "advance", Past: "advanced", Mark: "ahead"}
 
 	Release = &Kind{Noun: "release", Verb: "release", Past: "released", Mark: "released", Key: "#"}
 	Restart = &Kind{Step: engine.RestartHost, Noun: "restart", Verb: "restart", Past: "restarted", Mark: "up", Key: "x"}

@@ -132,7 +132,16 @@ const (
 )
 
 // symbols stand for the labels whose words do not fit. A class without one is then left out.
-var symbols = [unlabelled]string{Violation: "✗", Fault: "▼", Fork: "┳", Note: "◆", Recovery: "▲", Decision: "★", Repetition: "★", recurrence: "•"}
+var symbols = [unlabelled]string{
+	Violation:  "✗",
+	Fault:      "▼",
+	Fork:       "┳",
+	Note:       "◆",
+	Recovery:   "▲",
+	Decision:   "★",
+	Repetition: "★",
+	recurrence: "•",
+}
 
 // These symbols tell a partition or a cut link, and a dropped message, from a crash.
 const cutSymbol, dropSymbol = "✂", "⊘"
@@ -243,7 +252,8 @@ type RowCache struct {
 func (c *RowCache) LayOut(o *Outline, width int) Row {
 	last := &c.outline
 	hasSameForks := slices.Equal(o.Forks, last.Forks) && maps.Equal(o.ForkLabels, last.ForkLabels)
-	hasSameOptions := o.isNarrated == last.isNarrated && o.IsEven == last.IsEven && o.FaultsFirst == last.FaultsFirst && o.hiddenFrom == last.hiddenFrom
+	hasSameOptions := o.isNarrated == last.isNarrated && o.IsEven == last.IsEven &&
+		o.FaultsFirst == last.FaultsFirst && o.hiddenFrom == last.hiddenFrom
 	hasSameLabels := hasSameForks && hasSameOptions && slices.Equal(o.Moments, last.Moments) && slices.Equal(o.Drops, last.Drops)
 	if !hasSameLabels || width != c.row.Width || o.Span() != c.row.Span {
 		c.outline, c.row = *o, o.LayOut(width)

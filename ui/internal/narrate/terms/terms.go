@@ -61,7 +61,10 @@ var ballotName = regexp.MustCompile(`(?i)\b(?:ballot )?\d+\.[a-z]+\d+\b`)
 func defineStar(p *engine.Protocol) []narrate.Meaning {
 	for _, kind := range p.Facts {
 		if kind.Glyph == styled.Star && kind.Done != "" {
-			return []narrate.Meaning{{Word: "star ★", Text: "Marks what is " + kind.Done + ". You see that as an observer; a node may not know it yet."}}
+			return []narrate.Meaning{{
+				Word: "star ★",
+				Text: "Marks what is " + kind.Done + ". You see that as an observer; a node may not know it yet.",
+			}}
 		}
 	}
 	return nil

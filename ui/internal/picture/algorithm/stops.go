@@ -123,7 +123,12 @@ func (p *Page) Explain(s Stop) Note {
 	r, sys := &p.rows[index], p.listing.system
 	rule := sys.Protocol().Rule(s.rule)
 
-	note := Note{IsCode: r.line != nil, IsOff: slices.Contains(r.off, s.rule), Nth: slices.Index(r.switches, s.rule) + 1, Count: len(r.switches)}
+	note := Note{
+		IsCode: r.line != nil,
+		IsOff:  slices.Contains(r.off, s.rule),
+		Nth:    slices.Index(r.switches, s.rule) + 1,
+		Count:  len(r.switches),
+	}
 	if rule != nil {
 		note.Reason, note.Source = narrate.Capitalize(strings.TrimSuffix(rule.Name, ".")+"."), rule.Source
 	} else {

@@ -18,8 +18,12 @@ func (l *layout) placeColumns() {
 		}
 		sum = even * len(widths)
 	}
-	available, fold, narrow := l.w-l.gridX-2-l.r.Edge-l.r.BracketWidth, 0, l.r.Text(foldedHeading(max(10, l.s.earlier+len(widths))))+l.r.Edge+2*l.r.BracketWidth
-	for ; fold < len(widths)-1 && (sum > available || fold == 1 || (fold == 0 && l.s.earlier > 0) || (l.size.inline && sum > available-l.r.MinInboxWidth && l.s.isUnusedColumn(fold))); fold++ { // folding a single column gains nothing
+	available := l.w - l.gridX - 2 - l.r.Edge - l.r.BracketWidth
+	fold := 0
+	narrow := l.r.Text(foldedHeading(max(10, l.s.earlier+len(widths)))) + l.r.Edge + 2*l.r.BracketWidth
+	// Folding a single column gains nothing.
+	for ; fold < len(widths)-1 && (sum > available || fold == 1 || (fold == 0 && l.s.earlier > 0) ||
+		(l.size.inline && sum > available-l.r.MinInboxWidth && l.s.isUnusedColumn(fold))); fold++ {
 		sum -= widths[fold]
 		if fold == 0 {
 			sum += narrow

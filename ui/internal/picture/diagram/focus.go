@@ -15,7 +15,14 @@ func (sb *builder) addRejectedOrLost(x *Row) {
 	if (g.From == "" && !g.Lost) || !slices.Contains(x.Nodes, g.Node) {
 		return
 	}
-	h := Held{Col: sb.columnIndex(cmp.Or(g.From, g.Key)), Text: sb.axis.trimAffixes(sb.p.Named(g.Held)), New: true, InFlight: !g.Lost, Gone: g.Lost, lost: g.Lost}
+	h := Held{
+		Col:      sb.columnIndex(cmp.Or(g.From, g.Key)),
+		Text:     sb.axis.trimAffixes(sb.p.Named(g.Held)),
+		New:      true,
+		InFlight: !g.Lost,
+		Gone:     g.Lost,
+		lost:     g.Lost,
+	}
 	if h.Col >= 0 && h.Text != "" && !slices.ContainsFunc(x.Held, func(o Held) bool { return o.Col == h.Col }) {
 		x.Held = append(x.Held, h)
 	}

@@ -211,7 +211,18 @@ func (l *layout) placeHeadings(y int) int {
 			continue
 		}
 		hasHeading = true
-		at := Placed{Kind: ColumnHeading, X: sl.x + l.r.Edge + l.r.BracketWidth, Y: y, W: sl.w - l.r.Edge - l.r.BracketWidth, H: l.r.Line, Text: text, Row: -1, Col: sl.to - 1, Key: c.Key, Hue: l.s.columnHue(sl.to - 1)}
+		at := Placed{
+			Kind: ColumnHeading,
+			X:    sl.x + l.r.Edge + l.r.BracketWidth,
+			Y:    y,
+			W:    sl.w - l.r.Edge - l.r.BracketWidth,
+			H:    l.r.Line,
+			Text: text,
+			Row:  -1,
+			Col:  sl.to - 1,
+			Key:  c.Key,
+			Hue:  l.s.columnHue(sl.to - 1),
+		}
 		l.add(at)
 		sign := ""
 		switch {
@@ -223,7 +234,17 @@ func (l *layout) placeHeadings(y int) int {
 			sign = "/"
 		}
 		if sign != "" {
-			l.add(Placed{Kind: OrderSign, X: sl.x, Y: y, W: l.r.Edge + l.r.BracketWidth - 1, H: l.r.Line, Text: sign, Row: -1, Col: sl.to - 1, Key: c.Key})
+			l.add(Placed{
+				Kind: OrderSign,
+				X:    sl.x,
+				Y:    y,
+				W:    l.r.Edge + l.r.BracketWidth - 1,
+				H:    l.r.Line,
+				Text: sign,
+				Row:  -1,
+				Col:  sl.to - 1,
+				Key:  c.Key,
+			})
 		}
 	}
 	if !hasHeading {
@@ -253,7 +274,20 @@ func (l *layout) placeFooter(y int) int {
 			if !l.r.CentresValues { // align the text, not the star, with the values above
 				x += l.r.Edge + l.r.BracketWidth - l.r.Text("★ ")
 			}
-			l.add(Placed{Kind: Star, X: x, Y: y + k*l.r.Line, W: sl.w, H: l.r.Line, Text: f.Text, Row: -1, Col: sl.from, Key: col.Key, New: f.New, Gone: f.Gone, Differs: f.Differs})
+			l.add(Placed{
+				Kind:    Star,
+				X:       x,
+				Y:       y + k*l.r.Line,
+				W:       sl.w,
+				H:       l.r.Line,
+				Text:    f.Text,
+				Row:     -1,
+				Col:     sl.from,
+				Key:     col.Key,
+				New:     f.New,
+				Gone:    f.Gone,
+				Differs: f.Differs,
+			})
 			l.placeConnector(sl, sl.from, f.Text, y)
 		}
 		most = max(most, len(col.Foot))
@@ -266,7 +300,18 @@ func (l *layout) placeFooter(y int) int {
 
 func (l *layout) placeName(i, y int) {
 	x := &l.s.Rows[i]
-	l.add(Placed{Kind: Name, X: l.r.Margin, Y: y, W: l.r.Text(x.Name), H: l.r.Line, Text: x.Name, Row: i, Col: -1, Node: x.Nodes[0], Hue: x.Hue})
+	l.add(Placed{
+		Kind: Name,
+		X:    l.r.Margin,
+		Y:    y,
+		W:    l.r.Text(x.Name),
+		H:    l.r.Line,
+		Text: x.Name,
+		Row:  i,
+		Col:  -1,
+		Node: x.Nodes[0],
+		Hue:  x.Hue,
+	})
 }
 
 // frameHeight returns the height that a host's frame adds on each side.
@@ -314,7 +359,19 @@ func (l *layout) placeBounds(x *Row, i, y, tall int) {
 	}
 	for k := range x.Walls {
 		wall := &x.Walls[k]
-		l.add(Placed{Kind: WallEdge, X: l.Column(wall.At), Y: y, W: l.r.Edge, H: tall, Row: i, Col: wall.At, Node: x.Nodes[0], Wall: wall, New: wall.New, Differs: wall.Differs})
+		l.add(Placed{
+			Kind:    WallEdge,
+			X:       l.Column(wall.At),
+			Y:       y,
+			W:       l.r.Edge,
+			H:       tall,
+			Row:     i,
+			Col:     wall.At,
+			Node:    x.Nodes[0],
+			Wall:    wall,
+			New:     wall.New,
+			Differs: wall.Differs,
+		})
 	}
 }
 
@@ -334,7 +391,17 @@ func (l *layout) placeValues(x *Row, i, lane int) {
 		}
 		if n+x.earlier > 0 && sl.isFolded() {
 			text := "+" + strconv.Itoa(n+x.earlier)
-			l.add(Placed{Kind: More, X: sl.x + l.r.Edge + l.r.BracketWidth, Y: lane + (l.r.Lane-l.r.Line)/2, W: l.r.ProseWidth(text), H: l.r.Line, Text: text, Row: i, Col: -1, Node: x.Nodes[0]})
+			l.add(Placed{
+				Kind: More,
+				X:    sl.x + l.r.Edge + l.r.BracketWidth,
+				Y:    lane + (l.r.Lane-l.r.Line)/2,
+				W:    l.r.ProseWidth(text),
+				H:    l.r.Line,
+				Text: text,
+				Row:  i,
+				Col:  -1,
+				Node: x.Nodes[0],
+			})
 			continue
 		}
 		if last != nil {
@@ -349,7 +416,17 @@ func (l *layout) placeValues(x *Row, i, lane int) {
 // placeUnknown puts a "?" in each column of a host that is hidden by the local view.
 func (l *layout) placeUnknown(x *Row, i, lane int) {
 	put := func(at int) {
-		l.add(Placed{Kind: More, X: at, Y: lane + (l.r.Lane-l.r.Line)/2, W: l.r.ProseWidth("?"), H: l.r.Line, Text: "?", Row: i, Col: -1, Node: x.Nodes[0]})
+		l.add(Placed{
+			Kind: More,
+			X:    at,
+			Y:    lane + (l.r.Lane-l.r.Line)/2,
+			W:    l.r.ProseWidth("?"),
+			H:    l.r.Line,
+			Text: "?",
+			Row:  i,
+			Col:  -1,
+			Node: x.Nodes[0],
+		})
 	}
 	n := len(l.Placed)
 	for _, sl := range l.slots {

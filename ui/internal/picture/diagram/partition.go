@@ -57,7 +57,8 @@ func (sb *builder) hostName(h engine.HostID) string { return sb.p.NodeName(sb.sy
 func (sb *builder) addCutLabel(x *Row) {
 	host := sb.sys.HostOf(x.Nodes[0])
 	if sb.groups != nil {
-		if alone := slices.ContainsFunc(sb.groups, func(g []engine.HostID) bool { return len(g) == 1 && g[0] == host }); alone && sb.s.Partition == "" {
+		isOnlyHost := func(g []engine.HostID) bool { return len(g) == 1 && g[0] == host }
+		if slices.ContainsFunc(sb.groups, isOnlyHost) && sb.s.Partition == "" {
 			x.Words = append(x.Words, Word{Cut: true, Text: "cut off"})
 		}
 		return

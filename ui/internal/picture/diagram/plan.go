@@ -114,7 +114,12 @@ type sizeSpec struct {
 }
 
 var sizes = []sizeSpec{
-	{true, 3, true, false}, {true, 3, false, false}, {false, 3, true, false}, {false, 2, true, false}, {false, 2, false, false}, {false, 1, false, false},
+	{true, 3, true, false},
+	{true, 3, false, false},
+	{false, 3, true, false},
+	{false, 2, true, false},
+	{false, 2, false, false},
+	{false, 1, false, false},
 	{false, 1, false, true},
 }
 

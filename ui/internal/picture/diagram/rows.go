@@ -54,8 +54,12 @@ func (sb *builder) addValues(x *Row, id engine.NodeID, st *engine.Strip) {
 	x.earlier = max(x.earlier, sb.now.earlierCells[id])
 	for _, c := range sb.now.cells[id] {
 		h := Held{
-			Col: sb.columnIndex(c.Key), Text: sb.axis.trimAffixes(sb.p.Named(narrate.Cell(sb.strip, c))), Volatile: c.Volatile, Known: c.Known, Gone: c.Gone,
-			New: sb.Before != nil && !slices.Contains(before, c),
+			Col:      sb.columnIndex(c.Key),
+			Text:     sb.axis.trimAffixes(sb.p.Named(narrate.Cell(sb.strip, c))),
+			Volatile: c.Volatile,
+			Known:    c.Known,
+			Gone:     c.Gone,
+			New:      sb.Before != nil && !slices.Contains(before, c),
 		}
 		if h.Col < 0 {
 			continue

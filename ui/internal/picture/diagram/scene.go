@@ -7,7 +7,8 @@ import (
 	"synod/ui/internal/narrate"
 )
 
-// View is the input from which Of builds a Scene. NumberedChoices, IsObsolete, HasOpenQuestion and HidesVersions are only for the network, which embeds it.
+// View is the input from which Of builds a Scene. NumberedChoices, IsObsolete, HasOpenQuestion and HidesVersions
+// are only for the network, which embeds it.
 type View struct {
 	World  *engine.World
 	Before *engine.World // the state before the last step; nil: mark nothing as new
@@ -277,7 +278,9 @@ func (sb *builder) markVanishedValues() {
 	}
 	for c := range sb.s.Cols {
 		held := slices.ContainsFunc(sb.s.Rows, func(x Row) bool {
-			return slices.ContainsFunc(x.Held, func(h Held) bool { return h.Col == c && !h.lost }) || slices.ContainsFunc(x.Walls, func(w Wall) bool { return sb.strip.Log && w.At > c })
+			isHeldHere := func(h Held) bool { return h.Col == c && !h.lost }
+			isWallBeyond := func(w Wall) bool { return sb.strip.Log && w.At > c }
+			return slices.ContainsFunc(x.Held, isHeldHere) || slices.ContainsFunc(x.Walls, isWallBeyond)
 		})
 		if held {
 			continue

@@ -130,7 +130,8 @@ func (tw *textWriter) writeMail(m *InboxEntry, maxLines int) bool {
 		text = m.decorate(m.Short)
 	}
 	if tw.x > 0 && tw.x+tw.p.r.ProseWidth(text) > tw.w {
-		counts := tw.items[len(tw.items)-1].Kind == InboxMessage || tw.x-tw.p.r.Gap+tw.p.r.ProseWidth(" +9") <= tw.w // otherwise the count would need a new line anyway
+		// Otherwise the count would need a new line anyway.
+		counts := tw.items[len(tw.items)-1].Kind == InboxMessage || tw.x-tw.p.r.Gap+tw.p.r.ProseWidth(" +9") <= tw.w
 		if tw.y/tw.p.r.Line+1 >= maxLines && counts {
 			return false
 		}
@@ -156,7 +157,8 @@ func (tw *textWriter) writeOverflow(n int) {
 	tw.p.Hidden += n
 	text := "+" + strconv.Itoa(n)
 	tw.x -= tw.p.r.Gap - tw.p.r.ProseWidth(" ")
-	if last := &tw.items[len(tw.items)-1]; tw.x+tw.p.r.ProseWidth(text) > tw.w && last.Kind == InboxMessage { // shorten the last message to make space
+	// Shorten the last message to make space.
+	if last := &tw.items[len(tw.items)-1]; tw.x+tw.p.r.ProseWidth(text) > tw.w && last.Kind == InboxMessage {
 		last.Text = last.InboxEntry.decorate(last.InboxEntry.Short)
 		last.W = tw.p.r.ProseWidth(last.Text)
 		tw.x = last.X + last.W + tw.p.r.ProseWidth(" ")

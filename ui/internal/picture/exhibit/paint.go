@@ -13,8 +13,14 @@ import (
 
 // PagePalette has the colours of a web page, whose style sheet defines them.
 var PagePalette = svg.Palette{Select: "var(--select)", Ink: &vector.Ink{
-	Paper: "var(--paper)", Black: "var(--black)", Faint: "var(--faint)", Frame: "var(--frame)", Shut: "var(--shut)", Good: "var(--good)", Bad: "var(--bad)",
-	Hues: [6]string{"var(--black)", "var(--h1)", "var(--h2)", "var(--h3)", "var(--h4)", "var(--h5)"},
+	Paper: "var(--paper)",
+	Black: "var(--black)",
+	Faint: "var(--faint)",
+	Frame: "var(--frame)",
+	Shut:  "var(--shut)",
+	Good:  "var(--good)",
+	Bad:   "var(--bad)",
+	Hues:  [6]string{"var(--black)", "var(--h1)", "var(--h2)", "var(--h3)", "var(--h4)", "var(--h5)"},
 }}
 
 // Drawing is SVG elements, one to a line, with their top left corner at the origin.

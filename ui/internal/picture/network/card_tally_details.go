@@ -21,7 +21,8 @@ func (d detail) format(f form, width int, isTight bool) []tallyLine {
 	if isTight && !d.isCompared && len(d.senders) > 1 {
 		d.mayLoseVector = true
 	}
-	if len(d.senders) <= 1 || d.mayLoseVector || d.measure(d.senders[:1], f) > width || sharedWidth < width || (isTight && sharedWidth == width) {
+	if len(d.senders) <= 1 || d.mayLoseVector || d.measure(d.senders[:1], f) > width ||
+		sharedWidth < width || (isTight && sharedWidth == width) {
 		return d.wrap(d.senders, f, width)
 	}
 

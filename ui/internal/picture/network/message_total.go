@@ -83,7 +83,8 @@ func (ml *messageLayer) placeTotal(wordings []string) bool {
 	}
 
 	explicit := wordings[:len(wordings)-1] // the last is abbreviated
-	return place(offLinks, ml.isAwayFromCards, explicit) || place(offLinks, acceptAnyPlace, wordings) || place(ml.room, acceptAnyPlace, wordings)
+	return place(offLinks, ml.isAwayFromCards, explicit) ||
+		place(offLinks, acceptAnyPlace, wordings) || place(ml.room, acceptAnyPlace, wordings)
 }
 
 // isAwayFromCards reports whether a text is not in front of a card, where it could be taken for a message to that host.

@@ -162,7 +162,12 @@ func (t *Travel) recordPaths(c *canvas.Canvas, p *diagram.Plan) {
 // host. If a bound rejects it, the comparison is recorded too.
 func (t *Travel) recordDelivery(c *canvas.Canvas, p *diagram.Plan, x *diagram.Placed) {
 	at, m := screenSpot(c, x.X, x.Y), x.InboxEntry.Message
-	w := MessagePath{Text: x.InboxEntry.Short, Corners: [3]Spot{at, at, at}, Label: canvas.Rect{X: at.X, Y: at.Y, W: x.W, H: 1}, Lost: t.To.Choice.Verb == engine.DropMsg}
+	w := MessagePath{
+		Text:    x.InboxEntry.Short,
+		Corners: [3]Spot{at, at, at},
+		Label:   canvas.Rect{X: at.X, Y: at.Y, W: x.W, H: 1},
+		Lost:    t.To.Choice.Verb == engine.DropMsg,
+	}
 	if w.Lost {
 		t.Messages = append(t.Messages, w)
 		return
@@ -197,7 +202,11 @@ func (t *Travel) recordSend(c *canvas.Canvas, p *diagram.Plan, x *diagram.Placed
 	for i := range p.Placed {
 		if o := &p.Placed[i]; o.Kind == diagram.Name && slices.Contains(p.Scene.Rows[o.Row].Nodes, x.InboxEntry.Message.From) {
 			from := screenSpot(c, o.X, o.Y)
-			t.Messages = append(t.Messages, MessagePath{Text: x.InboxEntry.Short, Corners: [3]Spot{from, {at.X, from.Y}, at}, Label: canvas.Rect{X: at.X, Y: at.Y, W: x.W, H: 1}})
+			t.Messages = append(t.Messages, MessagePath{
+				Text:    x.InboxEntry.Short,
+				Corners: [3]Spot{from, {at.X, from.Y}, at},
+				Label:   canvas.Rect{X: at.X, Y: at.Y, W: x.W, H: 1},
+			})
 			return
 		}
 	}

@@ -24,7 +24,8 @@ func DrawGrid(c *canvas.Canvas, v *View) {
 	}
 	plan, dropped := v.layOutScene(w, h)
 	brush := cells.Brush{TargetOf: v.clickTarget, EmphasizesFocus: v.IsProjected, IsSelected: func(t *diagram.Placed) bool {
-		return (t.InboxEntry != nil && t.InboxEntry.Next) || (v.highlightsNode() && t.Node != "" && t.InboxEntry == nil && slices.Contains(plan.Scene.Rows[t.Row].Nodes, v.Node))
+		return (t.InboxEntry != nil && t.InboxEntry.Next) ||
+			(v.highlightsNode() && t.Node != "" && t.InboxEntry == nil && slices.Contains(plan.Scene.Rows[t.Row].Nodes, v.Node))
 	}}
 	brush.Draw(c, plan)
 	if dropped > 0 {
@@ -88,7 +89,9 @@ func (v *View) leastImportantRow(s *diagram.Scene) (at int) {
 		if slices.Contains(x.Nodes, v.Node) {
 			n += 4
 		}
-		if slices.ContainsFunc(x.Held, func(h diagram.Held) bool { return h.New }) || slices.ContainsFunc(x.Walls, func(w diagram.Wall) bool { return w.New }) {
+		isNewValue := func(h diagram.Held) bool { return h.New }
+		isNewWall := func(w diagram.Wall) bool { return w.New }
+		if slices.ContainsFunc(x.Held, isNewValue) || slices.ContainsFunc(x.Walls, isNewWall) {
 			n += 2
 		}
 		if x.InGrid {
@@ -103,7 +106,12 @@ func (v *View) leastImportantRow(s *diagram.Scene) (at int) {
 
 // currentScene returns the scene for this view.
 func (v *View) currentScene() *diagram.Scene {
-	shown := &diagram.View{World: v.World, Before: v.Before, Axis: v.sharedLayout().axis, HidesGlobalFacts: v.HidesOutcome || v.isCovered(CoverObserver)}
+	shown := &diagram.View{
+		World:            v.World,
+		Before:           v.Before,
+		Axis:             v.sharedLayout().axis,
+		HidesGlobalFacts: v.HidesOutcome || v.isCovered(CoverObserver),
+	}
 	shown.MentionedNodes, shown.MentionedColumns = v.Subject.Nodes, v.Subject.Columns
 	if v.Order != nil {
 		shown.Order = v.Nodes()
@@ -137,7 +145,10 @@ func (v *View) currentScene() *diagram.Scene {
 	if v.Cache == nil || shown.MentionedNodes != nil || shown.MentionedColumns != nil {
 		return diagram.Of(shown)
 	}
-	of := sceneKey{shown.World, shown.Before, shown.Compared, LocalView{}, shown.Next, shown.Focus, shown.HidesGlobalFacts, shown.HidesMessages, fmt.Sprint(shown.Order), shown.Asked}
+	of := sceneKey{
+		shown.World, shown.Before, shown.Compared, LocalView{}, shown.Next, shown.Focus,
+		shown.HidesGlobalFacts, shown.HidesMessages, fmt.Sprint(shown.Order), shown.Asked,
+	}
 	if v.LocalView != nil {
 		of.fog = *v.LocalView
 	}
@@ -258,7 +269,8 @@ func MatchRulers(v *[2]View, w, h int) {
 // stageFor returns the ruler and stage for pictures of w by h cells. For a projector (far) it picks
 // the largest ruler that fits, skipping the first minSize.
 func (rl *runLayout) stageFor(w, h int, far bool, minSize int) sizedStage {
-	if i := slices.IndexFunc(rl.stages, func(s sizedStage) bool { return s.w == w && s.h == h && s.far == far && (s.size >= minSize || !far) }); i >= 0 {
+	fits := func(s sizedStage) bool { return s.w == w && s.h == h && s.far == far && (s.size >= minSize || !far) }
+	if i := slices.IndexFunc(rl.stages, fits); i >= 0 {
 		return rl.stages[i]
 	}
 	all, high := rl.allScenes(), func(int) int { return h }

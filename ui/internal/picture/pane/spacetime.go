@@ -48,8 +48,13 @@ func newSequenceView(v *View) *sequenceView {
 		s.shift = v.Scroll
 	}
 	s.Diagram = cells.Diagram{
-		Sequence: diagram.NewSequence(v.World, v.Nodes()), IsHorizontal: v.SequenceOptions.IsHorizontal, Digits: len(strconv.Itoa(len(s.line))), CurrentStep: v.Point.Step,
-		Look: s.momentLook, Lane: s.laneLook, Write: s.hues.drawText,
+		Sequence:     diagram.NewSequence(v.World, v.Nodes()),
+		IsHorizontal: v.SequenceOptions.IsHorizontal,
+		Digits:       len(strconv.Itoa(len(s.line))),
+		CurrentStep:  v.Point.Step,
+		Look:         s.momentLook,
+		Lane:         s.laneLook,
+		Write:        s.hues.drawText,
 	}
 	if v.SequenceOptions.Causes || v.SequenceOptions.Clocks {
 		s.cone = s.newCone()

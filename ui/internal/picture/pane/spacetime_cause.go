@@ -124,7 +124,8 @@ func (c *causalCone) explainConcurrent(s *sequenceView, a, b int) string {
 	}
 	unheard := func(step int, e *timeline.Event, by int, other *timeline.Event) string {
 		host := hostName(s.v.World, s.sys.Hosts()[e.Host])
-		return narrate.Phrase("causes-unheard", strconv.Itoa(step), strconv.Itoa(e.Clock[e.Host]), host, strconv.Itoa(by), strconv.Itoa(other.Clock[e.Host]))
+		return narrate.Phrase("causes-unheard", strconv.Itoa(step),
+			strconv.Itoa(e.Clock[e.Host]), host, strconv.Itoa(by), strconv.Itoa(other.Clock[e.Host]))
 	}
 	return narrate.Phrase("causes-neither", c.describeStep(s, a), c.describeStep(s, b), unheard(a, ea, b, eb), unheard(b, eb, a, ea))
 }

@@ -31,7 +31,8 @@ type course struct {
 // class is to work out.
 func (c *course) wantsBriefNarration() bool {
 	r, scene := cmp.Or(c.suspended, c.run), c.screen.playlist.Current()
-	if !c.screen.IsPresenting() || scene.LessonID() == "" || scene.Question != nil || scene.Script != r.Script || r.Lesson.HasRevealedPane("check") {
+	if !c.screen.IsPresenting() || scene.LessonID() == "" || scene.Question != nil ||
+		scene.Script != r.Script || r.Lesson.HasRevealedPane("check") {
 		return false
 	}
 	return slices.ContainsFunc(c.screen.playlist.Scenes[c.screen.playlist.Index:], func(later catalog.Scene) bool {
@@ -184,7 +185,11 @@ func (c *course) showRecap(text []string) tea.Cmd {
 	if scene := c.screen.playlist.At(c.nextLessonIndex()); scene != nil {
 		next = fmt.Sprintf(noteNextLesson, tracks.Heading(scene.LessonID(), widget.AsSentence(scene.Script.Head.Title)))
 	}
-	return c.openPage(c.lessonTitle()+" · solved", append(text, next), map[string]keymap.Handler{"enter": c.openNextLesson, "next": c.openNextLesson, "reset": c.screen.restart})
+	return c.openPage(c.lessonTitle()+" · solved", append(text, next), map[string]keymap.Handler{
+		"enter": c.openNextLesson,
+		"next":  c.openNextLesson,
+		"reset": c.screen.restart,
+	})
 }
 
 // nextLessonIndex returns the playlist index of the next lesson's first scene, or -1. That is the
@@ -213,7 +218,8 @@ func (c *course) openNextLesson() tea.Cmd {
 // hasNextSceneInLesson reports whether the run is a scene of a lesson that continues in the next one.
 func (c *course) hasNextSceneInLesson() bool {
 	current, next := c.screen.playlist.Current(), c.screen.playlist.Next()
-	return next != nil && next.Question == nil && current.LessonID() != "" && next.LessonID() == current.LessonID() && c.run.Script == current.Script
+	return next != nil && next.Question == nil && current.LessonID() != "" &&
+		next.LessonID() == current.LessonID() && c.run.Script == current.Script
 }
 
 // isRecapNext reports whether the exercise is solved and no question or trial is left.

@@ -23,7 +23,12 @@ import (
 
 func (s *Screen) interventionSituation() intervene.Situation {
 	return intervene.Situation{
-		Run: s.run, Keys: s.baseKeys, IsPlaying: s.playing, InFog: s.plan.inFog, NodeCursor: s.plan.nodeCursor, ShowsCure: s.plan.banner.offersCure,
+		Run:        s.run,
+		Keys:       s.baseKeys,
+		IsPlaying:  s.playing,
+		InFog:      s.plan.inFog,
+		NodeCursor: s.plan.nodeCursor,
+		ShowsCure:  s.plan.banner.offersCure,
 	}
 }
 

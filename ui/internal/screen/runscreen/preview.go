@@ -193,12 +193,18 @@ func (e *editor) changeHeader(change func(h *script.Head)) error {
 }
 
 func (e *editor) promptTitle() tea.Cmd {
-	return e.host.OpenPrompt(prompt.Prompt{Label: "title ", Hint: hintTitle, Value: e.run.Journal.Header().Title, Suggested: true, Submit: func(title string) prompt.Result {
-		if err := e.changeHeader(func(h *script.Head) { h.Title = title }); err != nil {
-			return prompt.Reject(err)
-		}
-		return prompt.Result{}
-	}})
+	return e.host.OpenPrompt(prompt.Prompt{
+		Label:     "title ",
+		Hint:      hintTitle,
+		Value:     e.run.Journal.Header().Title,
+		Suggested: true,
+		Submit: func(title string) prompt.Result {
+			if err := e.changeHeader(func(h *script.Head) { h.Title = title }); err != nil {
+				return prompt.Reject(err)
+			}
+			return prompt.Result{}
+		},
+	})
 }
 
 // speeds are those that the editor offers.

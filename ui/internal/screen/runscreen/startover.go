@@ -169,7 +169,11 @@ func (s *Screen) offerDraft(at string) {
 		{Key: "D", Name: "discard " + latest, Run: func() tea.Cmd { return report(drafts[0].Document.DiscardDraft(), msgEditsDiscarded) }},
 	}
 	for i, draft := range drafts[1:min(len(drafts), maxOfferedDrafts)] {
-		items = append(items, keymap.Command{Key: strconv.Itoa(i + 2), Name: "restore those of " + draft.Stored.Format(draftTimeLayout), Run: restore(draft)})
+		items = append(items, keymap.Command{
+			Key:  strconv.Itoa(i + 2),
+			Name: "restore those of " + draft.Stored.Format(draftTimeLayout),
+			Run:  restore(draft),
+		})
 	}
 	items = append(items, keymap.Command{Key: "esc", Name: "ask again next time", Run: keymap.With(s.Notify, "")})
 	s.host.OpenOverlay(&overlay.Menu{Title: narrate.Clean(filepath.Base(d.Path)) + " has unsaved edits", X: 3, Y: 2, Items: items})

@@ -64,14 +64,20 @@ func (s *Screen) promptRename() tea.Cmd {
 	if document.IsAutomatic(r.Path) {
 		hint = hintRenameOfRun
 	}
-	return s.host.OpenPrompt(prompt.Prompt{Label: "rename to ", Value: r.Name, Suggested: true, Hint: hint, Submit: func(name string) prompt.Result {
-		path, err := document.Rename(r.Path, name)
-		if err != nil {
-			return prompt.Reject(err)
-		}
-		s.reload(path)
-		return prompt.Result{Status: "It is now " + narrate.Clean(path)}
-	}})
+	return s.host.OpenPrompt(prompt.Prompt{
+		Label:     "rename to ",
+		Value:     r.Name,
+		Suggested: true,
+		Hint:      hint,
+		Submit: func(name string) prompt.Result {
+			path, err := document.Rename(r.Path, name)
+			if err != nil {
+				return prompt.Reject(err)
+			}
+			s.reload(path)
+			return prompt.Result{Status: "It is now " + narrate.Clean(path)}
+		},
+	})
 }
 
 func (s *Screen) confirmDelete() tea.Cmd {

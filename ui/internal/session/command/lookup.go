@@ -49,7 +49,13 @@ func (r reader) lookUp(typed string, reading ParsedLine) ParsedLine {
 
 // pickers maps a verb to the action that asks for its operand.
 var pickers = map[string]string{
-	"crash": "crash/restart", "kill": "crash/restart", "restart": "crash/restart", "drop": "drop", "delay": "delay", "dup": "dup", "partition": "cut/heal",
+	"crash":     "crash/restart",
+	"kill":      "crash/restart",
+	"restart":   "crash/restart",
+	"drop":      "drop",
+	"delay":     "delay",
+	"dup":       "dup",
+	"partition": "cut/heal",
 }
 
 // termQuestion matches a question about a term of up to three words.
@@ -185,7 +191,8 @@ func (r reader) listQueries(typed string, isLoose bool) [][]string {
 	first := firstWord(typed)
 	isQuestion := (questionWords.MatchString(first) || first == "why") && !actionQuestion.MatchString(typed)
 	isCommand := r.startsLikeCommand(typed) && !slices.Contains(fileWords, first)
-	countsRole := len(words) == 1 && slices.ContainsFunc(strings.Fields(typed), isNumber) && r.listHosts(strings.TrimSuffix(words[0], "s")) != nil
+	countsRole := len(words) == 1 && slices.ContainsFunc(strings.Fields(typed), isNumber) &&
+		r.listHosts(strings.TrimSuffix(words[0], "s")) != nil
 	addsNode := (first == "add" || first == "new" || first == "more") && r.isKindOfNode(words)
 
 	switch {

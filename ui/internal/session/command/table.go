@@ -64,7 +64,10 @@ var table = []command{
 	{word: "play", takes: duration, advice: advice{screen: playAdvice}},
 	{word: "pause", advice: advice{plain: "time passes only with step, run or play"}},
 	{word: "speed", takes: factor, actions: []string{"faster", "slower"},
-		advice: advice{"Press {faster} to run faster, or {slower} to run slower.", "only the screen runs faster or slower; here, time passes with step, run or play"}},
+		advice: advice{
+			"Press {faster} to run faster, or {slower} to run slower.",
+			"only the screen runs faster or slower; here, time passes with step, run or play",
+		}},
 	{word: "reset", actions: []string{"reset"},
 		advice: advice{"Press {reset} to start over.", "only the screen can start over; here, undo takes back your last fault or request"}},
 
@@ -88,7 +91,11 @@ var table = []command{
 	{word: "hint", actions: []string{"hint"}, advice: advice{screen: "Press {hint} for a hint."}},
 	{word: "try", advice: advice{screen: "Press {check} to run the model checker, or {try} for things to try."}},
 	{word: "again", actions: []string{"reset"}, advice: advice{screen: "Press {reset} to start over."}},
-	{word: "next", actions: []string{"forward", "next"}, advice: advice{screen: "Press {forward} for the next step, or {next} for the next scenario."}},
+	{
+		word:    "next",
+		actions: []string{"forward", "next"},
+		advice:  advice{screen: "Press {forward} for the next step, or {next} for the next scenario."},
+	},
 	{word: "be", readsRest: true, advice: advice{screen: "Press {begin} for the start screen, and choose Decide."}},
 	{word: "edit", advice: advice{plain: "only the screen has an editor; here, a line that starts with > adds a note"}},
 
@@ -147,10 +154,13 @@ var (
 		d := ParseDuration(text)
 		return text == "" || (d >= sim.Tick && d <= maxSeconds*time.Second)
 	}}
-	latency = &argument{fmt.Sprintf("%%s takes %g to %g seconds", sim.MinLatency.Seconds(), sim.MaxLatency.Seconds()), func(text string, _ *engine.System) bool {
-		d := ParseDuration(text)
-		return d >= sim.MinLatency && d <= sim.MaxLatency
-	}}
+	latency = &argument{
+		fmt.Sprintf("%%s takes %g to %g seconds", sim.MinLatency.Seconds(), sim.MaxLatency.Seconds()),
+		func(text string, _ *engine.System) bool {
+			d := ParseDuration(text)
+			return d >= sim.MinLatency && d <= sim.MaxLatency
+		},
+	}
 	percentage = &argument{"%s takes 0 to 100 percent", func(text string, _ *engine.System) bool {
 		n := parseNumber(text)
 		return n >= 0 && n <= 100

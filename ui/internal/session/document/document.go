@@ -100,7 +100,8 @@ func printRun(s *script.Script) string {
 	bare := script.Script{Head: script.Head{Title: s.Head.Title, Protocol: s.Head.Protocol, Config: s.Head.Config}}
 	config := &bare.Head.Config
 	config.Labels, config.Menu, config.Settings = "", engine.Menu{}, nil
-	bare.Entries = slices.DeleteFunc(slices.Clone(s.Entries), func(e script.Entry) bool { return e.Kind == script.Back || e.Kind == script.Comment })
+	isBackOrComment := func(e script.Entry) bool { return e.Kind == script.Back || e.Kind == script.Comment }
+	bare.Entries = slices.DeleteFunc(slices.Clone(s.Entries), isBackOrComment)
 	return fmt.Sprint(s.Head.Config.Settings) + bare.Print() // opening splits a setting into its words
 }
 

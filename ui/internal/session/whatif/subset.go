@@ -59,7 +59,8 @@ func (x *experiment) describeSufficientFaults() string {
 	if numbers == nil || len(numbers) == len(x.faults) {
 		return ""
 	}
-	return prose.Plural(len(numbers), "Fault ", "Faults ") + prose.List(numbers) + prose.Plural(len(numbers), " is", " together are") + " enough for that."
+	return prose.Plural(len(numbers), "Fault ", "Faults ") + prose.List(numbers) +
+		prose.Plural(len(numbers), " is", " together are") + " enough for that."
 }
 
 // findSmallestSubset returns a smallest set of the user's faults whose replay has an effect, or false if the

@@ -71,7 +71,8 @@ func ReadProgress() (Progress, error) {
 		err = fmt.Errorf("it has version %d; expected %d", p.Synod, progressVersion)
 	}
 	if err != nil {
-		return Progress{Synod: progressVersion, Lessons: map[string]Done{}}, fmt.Errorf("your progress in the course cannot be read; synod course reset starts over (%s: %w)", ProgressFile(), err)
+		return Progress{Synod: progressVersion, Lessons: map[string]Done{}},
+			fmt.Errorf("your progress in the course cannot be read; synod course reset starts over (%s: %w)", ProgressFile(), err)
 	}
 	if p.Lessons == nil {
 		p.Lessons = map[string]Done{}
@@ -86,7 +87,10 @@ func ReadProgress() (Progress, error) {
 var movedQuestions = map[Missed]Missed{
 	{"L27", restartQuestion}:  {"L5", restartQuestion},
 	{"L27", livenessQuestion}: {"L5", livenessQuestion},
-	{"L27", "The store's price is that clients must merge. c2 has read these two siblings, and writes a merged cart through B. Which vector does that write get?"}: {
+	{
+		"L27",
+		"The store's price is that clients must merge. c2 has read these two siblings, and writes a merged cart through B. Which vector does that write get?",
+	}: {
 		"L14", "Buffet goes through A, with the context [A:1 B:1 C:0]. What is its vector?",
 	},
 }

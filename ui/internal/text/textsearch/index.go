@@ -166,7 +166,12 @@ func Export(documents []Document) json.RawMessage {
 		learn(others...)
 	}
 	text, err := json.Marshal(map[string]any{
-		"stopWords": strings.Fields(stopWords), "minPrefix": minPrefix, "stems": stems, "synonyms": synonyms, "places": places, "phrases": phrases,
+		"stopWords": strings.Fields(stopWords),
+		"minPrefix": minPrefix,
+		"stems":     stems,
+		"synonyms":  synonyms,
+		"places":    places,
+		"phrases":   phrases,
 	})
 	if err != nil {
 		panic(err) // it holds only strings and numbers

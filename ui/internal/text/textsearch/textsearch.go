@@ -83,7 +83,8 @@ func Distinct(text string, known ...string) (words []string) {
 // adjacent pair joined, so that "handover" finds "hand-over".
 func Tokenize(text string) []string {
 	var tokens []string
-	for _, word := range strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return r != '-' && !unicode.IsLetter(r) && !unicode.IsDigit(r) }) {
+	isSeparator := func(r rune) bool { return r != '-' && !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	for _, word := range strings.FieldsFunc(strings.ToLower(text), isSeparator) {
 		parts := strings.FieldsFunc(word, func(r rune) bool { return r == '-' })
 		tokens = append(tokens, parts...)
 		for i := 1; i < len(parts); i++ {

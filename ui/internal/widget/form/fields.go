@@ -179,7 +179,10 @@ func (f *Form) typeDigit(digit int) {
 	f.typed = 10*f.typed + digit
 	f.updateConsequence()
 	if f.typed < field.number.Min || f.typed > field.number.Max {
-		f.consequence = playbook.Consequence{Say: fmt.Sprintf("%s cannot be %d; expected %d to %d.", field.number.Name, f.typed, field.number.Min, field.number.Max), Warn: true}
+		f.consequence = playbook.Consequence{
+			Say:  fmt.Sprintf("%s cannot be %d; expected %d to %d.", field.number.Name, f.typed, field.number.Min, field.number.Max),
+			Warn: true,
+		}
 		f.typed = 0
 		return
 	}

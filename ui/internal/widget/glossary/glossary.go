@@ -41,7 +41,8 @@ func All() []narrate.Meaning {
 // ForSystem returns the general terms and those of one cluster, under its current labels.
 func ForSystem(sys *engine.System) []narrate.Meaning {
 	unlabelled := presets.Protocols().Find(sys.Protocol().Name)
-	return putBasicsFirst(slices.Concat(narrate.GeneralGlossary(), narrate.ProtocolGlossary(sys.Protocol(), unlabelled), narrate.SystemGlossary(sys)))
+	return putBasicsFirst(slices.Concat(narrate.GeneralGlossary(),
+		narrate.ProtocolGlossary(sys.Protocol(), unlabelled), narrate.SystemGlossary(sys)))
 }
 
 // renamedTerms returns the terms of a label set that differ from the protocol's own at the same index.

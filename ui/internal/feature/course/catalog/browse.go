@@ -25,7 +25,10 @@ var articleSections = []section{
 	{"Section 2: consistent hashing", "ring-tour virtual-nodes"},
 	{"Sections 3.1 and 4.1: its quorums", "naive-quorum naive-quorum-half naive-quorum-crossed naive-quorum-right"},
 	{"Sections 3.2 and 4.2: its Paxos", "naive-paxos naive-vote naive-vote-stuck naive-paxos-right"},
-	{"Section 5: applications", "fenced-writer gfs-stale-replica one-after-quorum sloppy-quorum lock-in-line etcd-lock in-sync-all rmq-confirms"},
+	{
+		"Section 5: applications",
+		"fenced-writer gfs-stale-replica one-after-quorum sloppy-quorum lock-in-line etcd-lock in-sync-all rmq-confirms",
+	},
 	{"Section 8: how the two differ", "quorums-or-paxos quorums-or-paxos-log"},
 }
 

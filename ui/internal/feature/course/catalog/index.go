@@ -125,7 +125,13 @@ var searchIndex = sync.OnceValues(func() (entries []Entry, index *textsearch.Ind
 	for _, p := range presets.Protocols() {
 		for i, c := range playbook.Of(p.Name).Challenges {
 			text := strings.Join([]string{c.Task, c.Recap, c.Rule, c.Predict.Question}, "\n")
-			entries = append(entries, Entry{Kind: ChallengeEntry, Name: p.Name, Title: c.Title, Challenge: i, tier: tierOf(&script.Head{Protocol: p.Name}, false)})
+			entries = append(entries, Entry{
+				Kind:      ChallengeEntry,
+				Name:      p.Name,
+				Title:     c.Title,
+				Challenge: i,
+				tier:      tierOf(&script.Head{Protocol: p.Name}, false),
+			})
 			documents = append(documents, textsearch.NewDocument(c.Title, p.Title, text))
 		}
 	}

@@ -36,7 +36,8 @@ func writeDeck(out io.Writer, d deck, theme string, ascii bool) error {
 	script := Compact(asset("card.js") + asset("question.js") + asset("scenario.js"))
 	script = prose.EscapeNonASCII(script, escapeForScript)
 	style, title := styleFor(theme), html.EscapeString(d.Title)
-	body := strings.NewReplacer("{title}", title, "{uplink}", "", "{terminallink}", "", "{picture}", "", "{text}", "").Replace(asset("scenario.html"))
+	replacer := strings.NewReplacer("{title}", title, "{uplink}", "", "{terminallink}", "", "{picture}", "", "{text}", "")
+	body := replacer.Replace(asset("scenario.html"))
 	page := strings.NewReplacer(
 		"{title}", title, "{body}", body, "{transcript}", transcript(d), "{data}", data,
 		"{style}", style, "{style hash}", PolicyHash(style), "{script}", script, "{script hash}", PolicyHash(script),

@@ -191,7 +191,8 @@ func stack(sides *[2]Card, pictureOf func(side *Card) Drawing) (out Drawing) {
 			out.High += vector.Ruler.Line
 		}
 		shapes := strings.Join(picture.Shapes, "")
-		out.Shapes = append(out.Shapes, fmt.Sprintf(`<g>%s<g transform="translate(%d %d)">%s</g></g>`, strings.TrimSpace(w.String()), (out.Wide-picture.Wide)/2, out.High, shapes))
+		out.Shapes = append(out.Shapes, fmt.Sprintf(`<g>%s<g transform="translate(%d %d)">%s</g></g>`,
+			strings.TrimSpace(w.String()), (out.Wide-picture.Wide)/2, out.High, shapes))
 		out.High += picture.High + vector.Ruler.Line/2
 	}
 	return out

@@ -34,14 +34,15 @@ type Card struct {
 	Description string   `json:"description,omitempty"` // the picture in sentences, for screen readers
 	Step        int      `json:"step,omitempty"`        // the number of the step in the picture
 	Hold        int      `json:"hold,omitempty"`        // the milliseconds for which a page that plays by itself shows the card
-	Caption     *string  `json:"caption,omitempty"`     // if set, what such a page shows instead of Title and Text, which would pass too quickly
-	Routine     bool     `json:"routine,omitempty"`     // a step that the buttons pass over
-	Mark        string   `json:"mark,omitempty"`        // the script's name for that step
-	Arrival     string   `json:"arrival,omitempty"`     // the step as a .synod line, if it delivered a message or, in a scenario, dropped one
-	Status      []Remark `json:"status,omitempty"`      // the status line of a scenario, or the rules that are off in a lesson
-	Outcomes    []Remark `json:"outcomes,omitempty"`    // what a scenario's step brought about, or a counterexample's verdict
-	Why         string   `json:"why,omitempty"`         // the rule behind that step
-	Crash       string   `json:"crash,omitempty"`       // the host that the student crashes to go on
+	// Caption, if set, is what such a page shows instead of Title and Text, which would pass too quickly.
+	Caption  *string  `json:"caption,omitempty"`
+	Routine  bool     `json:"routine,omitempty"`  // a step that the buttons pass over
+	Mark     string   `json:"mark,omitempty"`     // the script's name for that step
+	Arrival  string   `json:"arrival,omitempty"`  // the step as a .synod line, if it delivered a message or, in a scenario, dropped one
+	Status   []Remark `json:"status,omitempty"`   // the status line of a scenario, or the rules that are off in a lesson
+	Outcomes []Remark `json:"outcomes,omitempty"` // what a scenario's step brought about, or a counterexample's verdict
+	Why      string   `json:"why,omitempty"`      // the rule behind that step
+	Crash    string   `json:"crash,omitempty"`    // the host that the student crashes to go on
 	// Revealed has the picture and the outcomes once the question is answered, if they differ.
 	Revealed *Card `json:"revealed,omitempty"`
 

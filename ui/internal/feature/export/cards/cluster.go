@@ -378,6 +378,7 @@ func (c *Cluster) Frame(landscape bool) Frame {
 // currentNotes returns the notes, without a warning that the cluster is blocked once it no longer is.
 func (c *Cluster) currentNotes() []Remark {
 	return slices.DeleteFunc(slices.Clone(c.notes), func(note Remark) bool {
-		return note.Tone == toneWarning && !outlook.Of(c.world()).IsBlocked && !slices.ContainsFunc(c.world().Stuck(), func(reason string) bool { return strings.Contains(note.Text, narrate.Clean(reason)) })
+		isInNote := func(reason string) bool { return strings.Contains(note.Text, narrate.Clean(reason)) }
+		return note.Tone == toneWarning && !outlook.Of(c.world()).IsBlocked && !slices.ContainsFunc(c.world().Stuck(), isInNote)
 	})
 }

@@ -63,7 +63,10 @@ func (s *Shown) Compare(first Card, sess *session.Session, p Pair) Compared {
 		if haveHistories(points) {
 			drawHistory(&side.Card, history.View{At: points[i], Compared: points[1-i], HasOpenQuestion: withhold, HidesGlobalFacts: withhold})
 		} else {
-			s.sidePainters[i].illustrate(&side.Card, &network.View{View: diagram.View{HasOpenQuestion: withhold, HidesGlobalFacts: withhold}, At: points[i]})
+			s.sidePainters[i].illustrate(&side.Card, &network.View{
+				View: diagram.View{HasOpenQuestion: withhold, HidesGlobalFacts: withhold},
+				At:   points[i],
+			})
 		}
 		side.Landscape = nil // a wide page has the two side by side
 	}

@@ -49,7 +49,13 @@ func (sc *Scenario) addAnnouncements() {
 	for _, step := range sc.schedule.Steps() {
 		if text := findAnnouncement(step); text != "" {
 			before := sc.cards[next-1] // the first step has a card
-			card := session.Card{Text: text, Point: sc.session.Timeline.Find(step.Point.ID()), Diagram: before.Diagram, Grid: before.Grid, History: before.History}
+			card := session.Card{
+				Text:    text,
+				Point:   sc.session.Timeline.Find(step.Point.ID()),
+				Diagram: before.Diagram,
+				Grid:    before.Grid,
+				History: before.History,
+			}
 			sc.cards = slices.Insert(sc.cards, next, card)
 			sc.authored[text] = true
 		}
@@ -146,7 +152,13 @@ func (sc *Scenario) Excerpt(from string, most int) (dropped int) {
 		sc.keepHeading(first)
 		sc.cards = sc.cards[first:]
 		if summary := narrate.Clean(sc.head.Summary); summary != "" {
-			sc.cards = slices.Insert(sc.cards, 0, session.Card{Text: summary, Point: sc.cards[0].Point, Diagram: sc.cards[0].Diagram, Grid: sc.cards[0].Grid, History: sc.cards[0].History})
+			sc.cards = slices.Insert(sc.cards, 0, session.Card{
+				Text:    summary,
+				Point:   sc.cards[0].Point,
+				Diagram: sc.cards[0].Diagram,
+				Grid:    sc.cards[0].Grid,
+				History: sc.cards[0].History,
+			})
 		}
 		sc.assignTimes()
 	}

@@ -64,7 +64,12 @@ func (x *Exercise) Card() Card {
 	c, now := x.r.Card(), x.r.Run
 	isUnsaved := now.Journal.WriteErr != nil || now.Lesson.Progress.WriteErr != nil
 	if len(x.routine) > 0 {
-		out := Card{Kind: YourGo, Routine: true, Text: x.routine[0].Text, Turn: &Turn{Pace: now.Lesson.DescribeStepsTaken(), Begun: true, Unsaved: isUnsaved}}
+		out := Card{
+			Kind:    YourGo,
+			Routine: true,
+			Text:    x.routine[0].Text,
+			Turn:    &Turn{Pace: now.Lesson.DescribeStepsTaken(), Begun: true, Unsaved: isUnsaved},
+		}
 		x.illustrateCard(&out, x.routine[0], x.r.CardIndex(), nil)
 		return out
 	}

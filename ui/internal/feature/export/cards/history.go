@@ -23,7 +23,14 @@ func haveHistories(points [2]*timeline.Point) bool {
 
 // historyView returns the input for the history at a point, with what v hides and mentions.
 func historyView(at *timeline.Point, name string, v *diagram.View) history.View {
-	return history.View{At: at, Name: name, HidesGlobalFacts: v.HidesGlobalFacts, HasOpenQuestion: v.HasOpenQuestion, MentionedNodes: v.MentionedNodes, MentionedColumns: v.MentionedColumns}
+	return history.View{
+		At:               at,
+		Name:             name,
+		HidesGlobalFacts: v.HidesGlobalFacts,
+		HasOpenQuestion:  v.HasOpenQuestion,
+		MentionedNodes:   v.MentionedNodes,
+		MentionedColumns: v.MentionedColumns,
+	}
 }
 
 // drawHistory draws a history into a card, for both orientations.

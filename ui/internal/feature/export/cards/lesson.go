@@ -12,7 +12,13 @@ import (
 )
 
 // kindNames maps the kinds of cards to the values of Card.Kind.
-var kindNames = map[session.CardKind]string{session.QuestionCard: Ask, session.TrialCard: Try, session.ExerciseCard: YourGo, session.SolvedCard: Solved, session.RecapCard: End}
+var kindNames = map[session.CardKind]string{
+	session.QuestionCard: Ask,
+	session.TrialCard:    Try,
+	session.ExerciseCard: YourGo,
+	session.SolvedCard:   Solved,
+	session.RecapCard:    End,
+}
 
 // lessonExporter walks through a lesson, answering correctly and solving the exercise with its
 // reference solution.
@@ -73,7 +79,18 @@ func (e *lessonExporter) addCard(c session.Card, before int) {
 	if !e.r.IsInCounterexample() {
 		place.Card -= before
 	}
-	out := Card{Kind: kindNames[c.Kind], Title: c.Title, Text: withButtonNames(c.Text), At: e.cardAddress(c), Scene: place.Scene, Card: place.Card, Seen: place.Seen, Of: place.Of, Found: e.r.IsInCounterexample(), Crash: string(c.Crash)}
+	out := Card{
+		Kind:  kindNames[c.Kind],
+		Title: c.Title,
+		Text:  withButtonNames(c.Text),
+		At:    e.cardAddress(c),
+		Scene: place.Scene,
+		Card:  place.Card,
+		Seen:  place.Seen,
+		Of:    place.Of,
+		Found: e.r.IsInCounterexample(),
+		Crash: string(c.Crash),
+	}
 	out.Routine = c.Routine
 	if c.Kind == session.TrialCard {
 		if _, isOn := c.Entry.Rule(); isOn {
@@ -121,7 +138,14 @@ func fillQuestion(c *Card, q *script.Entry) {
 }
 
 // buttons maps actions to the labels of the page's buttons.
-var buttons = map[string]string{"forward": "“Next”", "take": "“Next”", "next": "“Next”", "back": "“Take back”", "script": "“Start again”", "hint": "“Hint”"}
+var buttons = map[string]string{
+	"forward": "“Next”",
+	"take":    "“Next”",
+	"next":    "“Next”",
+	"back":    "“Take back”",
+	"script":  "“Start again”",
+	"hint":    "“Hint”",
+}
 
 // withButtonNames replaces each {action} in text by its button.
 func withButtonNames(text string) string {

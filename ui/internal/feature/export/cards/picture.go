@@ -97,7 +97,8 @@ func (p *painter) fitScenes(all []*diagram.Scene) {
 // isTooNarrow reports whether the columns of s do not fit in the current width.
 func (p *painter) isTooNarrow(s *diagram.Scene) bool {
 	plan := s.Place(vector.Ruler, p.width, anyHeight, diagram.SharedLayout{})
-	return plan.Folded() || slices.ContainsFunc(plan.Placed, func(o diagram.Placed) bool { return o.Kind == diagram.Lane && o.X+o.W+vector.Ruler.Edge > p.width })
+	isTooWide := func(o diagram.Placed) bool { return o.Kind == diagram.Lane && o.X+o.W+vector.Ruler.Edge > p.width }
+	return plan.Folded() || slices.ContainsFunc(plan.Placed, isTooWide)
 }
 
 // reserveRows sets the stage so that each row has the greatest height that it needs in any of the

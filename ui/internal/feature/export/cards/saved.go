@@ -19,7 +19,13 @@ type SavedCluster struct {
 // Save returns the run with all its branches.
 func (c *Cluster) Save() SavedCluster {
 	s := c.session
-	return SavedCluster{Protocol: c.name, Seed: s.Sim.Seed, Quorums: c.describeQuorums(), Recording: s.Journal.CompleteText(), Point: s.Timeline.Cursor().ID()}
+	return SavedCluster{
+		Protocol:  c.name,
+		Seed:      s.Sim.Seed,
+		Quorums:   c.describeQuorums(),
+		Recording: s.Journal.CompleteText(),
+		Point:     s.Timeline.Cursor().ID(),
+	}
 }
 
 // Restore returns a paused cluster with the saved run.

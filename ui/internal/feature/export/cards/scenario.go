@@ -58,7 +58,8 @@ func OpenScenario(name string, s *script.Script) (*Scenario, error) {
 		}
 	}
 	start := sess.Timeline.Start()
-	sc.cards = slices.DeleteFunc(sess.Lesson.Cards(), func(c session.Card) bool { return c.Kind == session.TrialCard || (c.Text == "" && c.Entry == nil) })
+	isLeftOut := func(c session.Card) bool { return c.Kind == session.TrialCard || (c.Text == "" && c.Entry == nil) }
+	sc.cards = slices.DeleteFunc(sess.Lesson.Cards(), isLeftOut)
 	if len(sc.cards) == 0 || sc.cards[0].Point != start {
 		intro := session.Card{Text: cmp.Or(narrate.Clean(sc.head.Summary), "The start of the run."), Point: start}
 		sc.cards = slices.Insert(sc.cards, 0, intro)
@@ -107,7 +108,14 @@ func (sc *Scenario) Illustrated() *Lesson {
 
 func (sc *Scenario) outlineCard(i int) Card {
 	c := sc.cards[i]
-	out := Card{Kind: kindNames[c.Kind], Title: c.Title, Text: withButtonNames(c.Text), At: sc.name + "@" + c.Point.ID(), Step: c.Point.Step, Mark: c.Point.Name}
+	out := Card{
+		Kind:  kindNames[c.Kind],
+		Title: c.Title,
+		Text:  withButtonNames(c.Text),
+		At:    sc.name + "@" + c.Point.ID(),
+		Step:  c.Point.Step,
+		Mark:  c.Point.Name,
+	}
 	if c.Kind == session.QuestionCard {
 		fillQuestion(&out, c.Entry)
 		order := quiz.Order(c.Entry)
@@ -167,7 +175,8 @@ func (sc *Scenario) precedesQuestion(i int) bool {
 // followsViolation reports whether a question comes after its step's violation has been shown, as on the screen. In a
 // lesson, the author decides what is seen first.
 func (sc *Scenario) followsViolation(question session.Card) bool {
-	return sc.head.Lesson.ID == "" && narrate.FindNewViolation(question.Point) >= 0 && narrate.OutcomeComesFirst(question.Point, question.Entry)
+	return sc.head.Lesson.ID == "" && narrate.FindNewViolation(question.Point) >= 0 &&
+		narrate.OutcomeComesFirst(question.Point, question.Entry)
 }
 
 // nameEnding returns the name of the ending that card i belongs to, or "". A card on the way to a what-if has none:

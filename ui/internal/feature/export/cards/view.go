@@ -25,7 +25,8 @@ func View(story *session.Story, c session.Card, at int) *diagram.View {
 		then := story.Cards[at].Then
 		v.IsObsolete = func(m *engine.Message) bool {
 			return !isMentioned(m, v) && !slices.ContainsFunc(then, func(c engine.Choice) bool {
-				return c.Verb == engine.DeliverMsg && c.From == m.From && c.To == m.To && (c.Kind == "" || c.Kind == m.Kind) && (c.Key == "" || c.Key == m.Key)
+				return c.Verb == engine.DeliverMsg && c.From == m.From && c.To == m.To &&
+					(c.Kind == "" || c.Kind == m.Kind) && (c.Key == "" || c.Key == m.Key)
 			})
 		}
 	}

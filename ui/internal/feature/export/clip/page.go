@@ -88,6 +88,10 @@ func (c *Clip) PreparePage(o PageOptions) (draw func() (*cardpage.Run, error), e
 	}
 	scenario.Progress = o.Progress
 	return func() (*cardpage.Run, error) {
-		return story.Tell(shown, scenario.Illustrated(), story.Options{IsCompared: o.Beside != "", IsListed: o.IsListed, Demonstration: o.Demonstration})
+		return story.Tell(shown, scenario.Illustrated(), story.Options{
+			IsCompared:    o.Beside != "",
+			IsListed:      o.IsListed,
+			Demonstration: o.Demonstration,
+		})
 	}, nil
 }

@@ -133,7 +133,8 @@ func (f *Fonts) describeMissing() string {
 	if len(f.missing) > mostNamed {
 		named += "…"
 	}
-	return "no font has " + named + ", so the picture shows boxes; install an outline font that does (for Chinese, Japanese and Korean: Noto Sans CJK), name one with synod export --font FILE, or export HTML"
+	return "no font has " + named +
+		", so the picture shows boxes; install an outline font that does (for Chinese, Japanese and Korean: Noto Sans CJK), name one with synod export --font FILE, or export HTML"
 }
 
 // find returns a font that has r, or nil.

@@ -47,7 +47,8 @@ func (e *ending) findCause(st recap.Statement) {
 
 	if isHarm && first.Request != nil && e.isRead(first.Request[0]) {
 		other := baseline.Requests.Find(first.Request[0].ID)
-		if other != nil && isSameRequest(other, first.Request) && other.Last().Outcome == engine.OK && other.Last().Value != first.Request.Last().Value {
+		if other != nil && isSameRequest(other, first.Request) &&
+			other.Last().Outcome == engine.OK && other.Last().Value != first.Request.Last().Value {
 			e.addReasons(e.nameBaseline() + ", it could have returned " + prose.List(strings.Fields(other.Last().Value)) + ".")
 		}
 	}

@@ -27,7 +27,8 @@ func (e *ending) describeFaults() (forms []string) {
 
 	start, label := "", prose.Plural(len(others), "Fault: ", "Faults: ")
 	if cause != nil {
-		start, label = "Cause: "+e.joinFaults(cause)+e.dateIfAlike(cause, others)+".", prose.Plural(len(others), "Other fault: ", "Other faults: ")
+		start = "Cause: " + e.joinFaults(cause) + e.dateIfAlike(cause, others) + "."
+		label = prose.Plural(len(others), "Other fault: ", "Other faults: ")
 	}
 
 	// The later faults give way, but the likely causes of a violation come last.

@@ -67,7 +67,9 @@ func conclude(session *session.Session, begin int, end *timeline.Point, recordin
 		e.closeOnFindings()
 	}
 
-	departures := prose.FormatEach(network.Departures(e.w.System()), func(d network.StatusItem) string { return "(" + narrate.Capitalize(d.Long.String()) + ".)" })
+	departures := prose.FormatEach(network.Departures(e.w.System()), func(d network.StatusItem) string {
+		return "(" + narrate.Capitalize(d.Long.String()) + ".)"
+	})
 	if e.Ink == canvas.Danger || e.summary.Has(recap.LesserViolation) { // or the faults would seem to break the protocol itself
 		e.reasons = append(departures, e.reasons...)
 	} else if e.cause == nil && e.Ink != canvas.Good { // beside a proven cause, a setting would pass for another

@@ -229,7 +229,8 @@ func (st *story) linesAt(v *visit, isCited bool) (lines []*line) {
 	}
 
 	for _, delivery := range st.listDelaysAfter(v) {
-		add(rankEssential, narrate.Capitalize(fault.Delay.Verb)+" "+narrate.Clean(explain.NameMessage(v.point.State(), delivery)), toneAction, v.first)
+		add(rankEssential, narrate.Capitalize(fault.Delay.Verb)+" "+narrate.Clean(explain.NameMessage(v.point.State(), delivery)),
+			toneAction, v.first)
 	}
 	return lines
 }

@@ -323,7 +323,14 @@ func newEventInfo(ev *script.Event) (EventInfo, bool) {
 // newInputInfo converts an input that belongs to the event ev.
 func newInputInfo(input explain.Input, ev *script.Event) EventInfo {
 	e := ev.Entry
-	info := EventInfo{Kind: input.Word, Line: e.Line, Point: ev.Point.ID(), Did: input.Text, Author: authorWords[e.Author], Hides: hidingWords[e.Hides]}
+	info := EventInfo{
+		Kind:   input.Word,
+		Line:   e.Line,
+		Point:  ev.Point.ID(),
+		Did:    input.Text,
+		Author: authorWords[e.Author],
+		Hides:  hidingWords[e.Hides],
+	}
 	if e.Kind == script.Choose {
 		info.Point = ev.Point.Parent.ID()
 	}

@@ -17,7 +17,10 @@ func Register() *engine.Protocol {
 		Params: []engine.Param{{Name: "clients", Help: "number of clients", Default: "2", Min: 1, Max: 4}},
 		Roles: []engine.Role{{
 			ID: "client", Plural: "clients", Client: true,
-			Calls:    []engine.CallSpec{declareCall("write", "write the register", engine.ArgSpec{Name: "value"}), declareCall("read", "read the register")},
+			Calls: []engine.CallSpec{
+				declareCall("write", "write the register", engine.ArgSpec{Name: "value"}),
+				declareCall("read", "read the register"),
+			},
 			Timers:   []engine.TimerSpec{{Name: "timeout", Help: "give up; the request may still take effect"}},
 			Workload: engine.Workload{Next: nextRequest},
 		}, {

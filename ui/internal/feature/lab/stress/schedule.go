@@ -68,7 +68,11 @@ type player struct {
 }
 
 func newPlayer(r *runner, h habits) *player {
-	return &player{runner: r, habits: h, requests: maelstrom.Requests{Workload: r.w.System().Config().Word("workload"), FreshKeys: h.freshKeys}}
+	return &player{
+		runner:   r,
+		habits:   h,
+		requests: maelstrom.Requests{Workload: r.w.System().Config().Word("workload"), FreshKeys: h.freshKeys},
+	}
 }
 
 // drawEpisode returns the next few turns. For lin-kv that is a turn in which the cluster can recover,

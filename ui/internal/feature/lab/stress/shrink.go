@@ -29,7 +29,9 @@ func Shrink(ctx context.Context, fork Fork, cfg engine.Config, run []engine.Choi
 }
 
 // shrinkFrom is Shrink on the fast programs of start.
-func shrinkFrom(ctx context.Context, fork Fork, start *engine.World, cfg engine.Config, run []engine.Choice, property string) (*Finding, error) {
+func shrinkFrom(
+	ctx context.Context, fork Fork, start *engine.World, cfg engine.Config, run []engine.Choice, property string,
+) (*Finding, error) {
 	original := newRunner(ctx, start)
 	original.only = property
 	original.follow(run)

@@ -31,7 +31,8 @@ func (h habits) drawTakeover(rng *rand.Rand, order []engine.NodeID) []turn {
 	}
 	turns := []turn{lead(turn{updates: true, reads: 1}, order...)}
 	if rng.IntN(2) == 0 { // isolate the node that served, write elsewhere, and read there
-		return append(turns, lead(turn{cast: withoutServer, updates: true}, order...), turn{seed: rng.Uint64(), group: order, cast: onlyDeposed, reads: 2})
+		return append(turns, lead(turn{cast: withoutServer, updates: true}, order...),
+			turn{seed: rng.Uint64(), group: order, cast: onlyDeposed, reads: 2})
 	}
 	// Each of two rivals is left with an update that nobody else has. Then each takes over without a new
 	// request, so that it has to settle the old ones.

@@ -12,7 +12,11 @@ import (
 // runtimePatches make the Go runtime use the virtual clock, because it bypasses libc. A patched
 // program behaves normally unless SYNOD_CLOCK is set.
 var runtimePatches = []struct{ file, old, new string }{
-	{"runtime/time_nofake.go", "	return nanotime1()\n", "	if synodClock != nil {\n		return synodSince + int64(synodClock.Load())\n	}\n	return nanotime1()\n"},
+	{
+		"runtime/time_nofake.go",
+		"	return nanotime1()\n",
+		"	if synodClock != nil {\n		return synodSince + int64(synodClock.Load())\n	}\n	return nanotime1()\n",
+	},
 	{"runtime/time_nofake.go", "import \"unsafe\"\n", runtimeClockSource},
 	{"runtime/netpoll_epoll.go", "	var waitms int32\n", "	var waitms int32\n	if synodClock != nil {\n		delay = synodWait(delay)\n	}\n"},
 	{"runtime/rand.go", "	globalRand.state.Init(*seed)\n", "	synodSeed(seed)\n	globalRand.state.Init(*seed)\n"},
@@ -20,7 +24,11 @@ var runtimePatches = []struct{ file, old, new string }{
 	{"runtime/rand.go", "	c := &mp.chacha8\n", "	c := &mp.chacha8\n	if synodClock != nil && mp.curg == getg() {\n		c = &synodRand\n	}\n"},
 	{"runtime/select.go", "		j := cheaprandn(uint32(norder + 1))\n", "		j := randn(uint32(norder + 1))\n"},
 	{"runtime/vgetrandom_linux.go", vgetrandomSignature, vgetrandomSignature + "	if synodClock != nil {\n		return synodRandom(p), true\n	}\n"},
-	{"runtime/time.go", "	return time_now()\n", "	if synodClock != nil {\n		n := synodClock.Load()\n		return 1600000000 + n/1e9, int32(n % 1e9), synodSince + n\n	}\n	return time_now()\n"},
+	{
+		"runtime/time.go",
+		"	return time_now()\n",
+		"	if synodClock != nil {\n		n := synodClock.Load()\n		return 1600000000 + n/1e9, int32(n % 1e9), synodSince + n\n	}\n	return time_now()\n",
+	},
 }
 
 // vgetrandomSignature starts the function behind crypto/rand.

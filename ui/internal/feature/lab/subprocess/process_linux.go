@@ -174,9 +174,12 @@ func (p *process) initialize(cmd *exec.Cmd, messages []string) (replies []string
 		switch {
 		case p.ended != "" || p.hasOutputLine():
 		case p.spinning:
-			return nil, fmt.Errorf("the program was still computing, and had not answered '%.40s'. If it has written the answer, it must flush its output", maelstrom.Words(m))
+			return nil, fmt.Errorf(
+				"the program was still computing, and had not answered '%.40s'. If it has written the answer, it must flush its output",
+				maelstrom.Words(m))
 		default:
-			return nil, fmt.Errorf("the program does not answer '%.40s'. It must write each message as one line and flush its output", maelstrom.Words(m))
+			return nil, fmt.Errorf("the program does not answer '%.40s'. It must write each message as one line and flush its output",
+				maelstrom.Words(m))
 		}
 		replies = append(replies, takeLines(&p.outBuf)...)
 	}

@@ -86,7 +86,9 @@ func (l *launcher) busyWaitWarning() string {
 	if !l.busyWaits.Load() {
 		return ""
 	}
-	return fmt.Sprintf("this program was still computing after %v of CPU time without output; from now on its steps are cut short, and runs may not repeat", computeLimit)
+	return fmt.Sprintf(
+		"this program was still computing after %v of CPU time without output; from now on its steps are cut short, and runs may not repeat",
+		computeLimit)
 }
 
 // minPipeCapacity is the least that a full pipe holds.
@@ -183,7 +185,8 @@ func readAvailable(fd int, buf *bytes.Buffer) (closed bool) {
 // awaitExit describes how a process that has closed its output ended.
 func (p *process) awaitExit() string {
 	var status syscall.WaitStatus
-	for asleep, atStart := 0, p.threads.cpuTime(); asleep < 200 && p.threads.cpuTime()-atStart < maxStepCPU && !p.launcher.interrupted.Load(); {
+	atStart := p.threads.cpuTime()
+	for asleep := 0; asleep < 200 && p.threads.cpuTime()-atStart < maxStepCPU && !p.launcher.interrupted.Load(); {
 		pid, err := syscall.Wait4(p.pid, &status, syscall.WNOHANG, nil)
 		switch {
 		case err == syscall.EINTR:

@@ -57,7 +57,8 @@ func locateCrash(lines iter.Seq2[int, string]) string {
 // frame of its stack trace. That line is the trace's headline, or else the last line, which is where Python puts it.
 func explainCrash(lines []string) string {
 	for i, line := range lines {
-		isPython := strings.HasPrefix(line, "Traceback (most recent call last)") || strings.HasPrefix(line, `  File "`) // a syntax error has no title
+		// A syntax error has no title.
+		isPython := strings.HasPrefix(line, "Traceback (most recent call last)") || strings.HasPrefix(line, `  File "`)
 		if isPython {
 			return maelstrom.Log(lastLogLine(lines) + locateCrash(slices.Backward(lines[i:])))
 		}

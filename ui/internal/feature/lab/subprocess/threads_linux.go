@@ -127,7 +127,8 @@ func (w *threadWatcher) cpuTime() (total time.Duration) {
 	for _, p := range w.processes {
 		const scheduledTime = 2 // see clock_getcpuclockid(3)
 		var t syscall.Timespec
-		_, _, _ = syscall.RawSyscall(syscall.SYS_CLOCK_GETTIME, uintptr(^p.pid<<3|scheduledTime), uintptr(unsafe.Pointer(&t)), 0) // 0 if it has exited
+		// The time stays 0 if the process has exited.
+		_, _, _ = syscall.RawSyscall(syscall.SYS_CLOCK_GETTIME, uintptr(^p.pid<<3|scheduledTime), uintptr(unsafe.Pointer(&t)), 0)
 		total += time.Duration(t.Nano())
 	}
 	return total

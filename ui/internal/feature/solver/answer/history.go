@@ -54,7 +54,8 @@ func Consistency(h consistency.History, results [3]consistency.Result, m consist
 	default:
 		s.Answer, s.Undecided = fmt.Sprintf("Not decided: the search is limited to %d partial orders.", consistency.MaxSteps), true
 	}
-	addIf(&s.Conventions, m == consistency.Linearizable && hasTouchingIntervals(h), "Operations of different clients whose intervals touch are concurrent.")
+	addIf(&s.Conventions, m == consistency.Linearizable && hasTouchingIntervals(h),
+		"Operations of different clients whose intervals touch are concurrent.")
 	addIf(&s.Conventions, m == consistency.Causal && results[m-1].Verdict != verdict.Yes, "This is causal memory (Ahamad et al. 1995).")
 	return s
 }
@@ -62,7 +63,8 @@ func Consistency(h consistency.History, results [3]consistency.Result, m consist
 func explainConflict(s *Section, h consistency.History, result consistency.Result) {
 	if i := slices.IndexFunc(result.Conflict, h.IsUnwritten); i >= 0 {
 		read := h.Ops[result.Conflict[i]]
-		s.Answer = fmt.Sprintf("No. %s returns a value that nobody wrote. If %s starts with it, add the line 'initially %[2]s = %s'.", h.Label(result.Conflict[i]), read.Key, read.Value)
+		s.Answer = fmt.Sprintf("No. %s returns a value that nobody wrote. If %s starts with it, add the line 'initially %[2]s = %s'.",
+			h.Label(result.Conflict[i]), read.Key, read.Value)
 		return
 	}
 	if result.Cycle == nil {

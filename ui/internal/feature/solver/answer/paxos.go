@@ -134,7 +134,10 @@ func (r *Report) addOpenValues(given acceptors.State, completions []acceptors.St
 	chosen := collect(completions, func(c acceptors.State) string { return cmp.Or(c.Reach().Chosen, "nothing") })
 	if len(chosen) > 1 {
 		fields.Chosen = nil
-		r.Sections[0] = Section{Question: r.Sections[0].Question, Answer: "That depends on the values of the open Accepts: " + prose.ListWith(chosen, "or") + "."}
+		r.Sections[0] = Section{
+			Question: r.Sections[0].Question,
+			Answer:   "That depends on the values of the open Accepts: " + prose.ListWith(chosen, "or") + ".",
+		}
 	}
 	if fields.Reachable == verdict.Yes {
 		r.Sections = append([]Section{s}, r.Sections...)
@@ -161,7 +164,8 @@ func Choice(st acceptors.State, reach acceptors.Reachability) Section {
 	if votes := st.MajorityVotes(); len(votes) > 1 {
 		s.Answer = prose.List(valuesOf(votes)) + ", which Paxos does not allow."
 		for _, v := range votes {
-			s.Details = append(s.Details, fmt.Sprintf("A majority, %s, accepted %s in ballot %s.", st.List(st.Voters(v)), v.Value, st.Format(v.Ballot)))
+			s.Details = append(s.Details,
+				fmt.Sprintf("A majority, %s, accepted %s in ballot %s.", st.List(st.Voters(v)), v.Value, st.Format(v.Ballot)))
 		}
 		return s
 	}
@@ -170,35 +174,46 @@ func Choice(st acceptors.State, reach acceptors.Reachability) Section {
 		return s
 	}
 	if reach.Chosen != "" && st.IsTrace() {
-		s.Details = []string{"It is decided, and only a chosen value can be. If the trace can occur, its majority includes " + prose.ListWith(verdict.Pick(st.Names(), st.Unknown().Members()), "or") + ", whose votes are not given."}
+		s.Details = []string{"It is decided, and only a chosen value can be. If the trace can occur, its majority includes " +
+			prose.ListWith(verdict.Pick(st.Names(), st.Unknown().Members()), "or") + ", whose votes are not given."}
 		return s
 	}
 	if reach.Chosen != "" {
-		s.Details = []string{"No majority shows the same vote any more, but in every history that leads here a majority accepted it in one ballot."}
+		s.Details = []string{
+			"No majority shows the same vote any more, but in every history that leads here a majority accepted it in one ballot.",
+		}
 		return s
 	}
-	s.Answer = fmt.Sprintf("Nothing, as far as the state shows: a value is chosen when %d acceptors accept it in the same ballot.", st.Majority())
+	s.Answer = fmt.Sprintf("Nothing, as far as the state shows: a value is chosen when %d acceptors accept it in the same ballot.",
+		st.Majority())
 	for _, v := range st.Votes() {
 		holders := st.Filter(func(a acceptors.Acceptor) bool { return a.Vote.Value == v.Value })
 		if holders.Size() >= st.Majority() {
-			s.Details = []string{fmt.Sprintf("%s have accepted %s, but in different ballots, and those votes do not add up.", st.List(holders), v.Value)}
+			s.Details = []string{fmt.Sprintf("%s have accepted %s, but in different ballots, and those votes do not add up.",
+				st.List(holders), v.Value)}
 		}
 	}
 	if i := slices.IndexFunc(reach.Choosing, func(r acceptors.Round) bool { return r.Voters.Size() >= st.Majority() }); i >= 0 {
 		round := reach.Choosing[i]
-		s.Details = append(s.Details, fmt.Sprintf("%s may have been chosen all the same. An acceptor keeps only its last vote, and %s can all have accepted %s.",
-			round.Value, st.List(round.Voters), st.FormatVote(round.Vote)))
+		s.Details = append(s.Details,
+			fmt.Sprintf("%s may have been chosen all the same. An acceptor keeps only its last vote, and %s can all have accepted %s.",
+				round.Value, st.List(round.Voters), st.FormatVote(round.Vote)))
 	} else if unknown := st.Unknown(); unknown != 0 {
 		s.Details = append(s.Details, "This does not count any votes of "+st.List(unknown)+", which are not given.")
 	} else if reach.Verdict == verdict.Yes && len(st.Votes()) > 0 && !st.IsTrace() {
-		s.Details = append(s.Details, fmt.Sprintf("Nor was a value chosen earlier: there would then be at least %d votes, and the %[1]d highest would all have that value (P2b).", st.Majority()))
+		s.Details = append(s.Details, fmt.Sprintf(
+			"Nor was a value chosen earlier: there would then be at least %d votes, and the %[1]d highest would all have that value (P2b).",
+			st.Majority()))
 	}
 	return s
 }
 
 func nextProposal(st acceptors.State, reach acceptors.Reachability) Section {
-	s := Section{Question: "What must the next proposer propose?", Answer: "The value of the highest vote in its quorum (P2c), so it depends on the quorum:",
-		Conventions: []string{"The next ballot is above all others."}}
+	s := Section{
+		Question:    "What must the next proposer propose?",
+		Answer:      "The value of the highest vote in its quorum (P2c), so it depends on the quorum:",
+		Conventions: []string{"The next ballot is above all others."},
+	}
 	outcomes := st.Outcomes()
 	unknown := st.Filter(func(a acceptors.Acceptor) bool { return a.Unknown && !a.Down })
 	up := st.Filter(func(a acceptors.Acceptor) bool { return !a.Down })
@@ -247,15 +262,19 @@ func PaxosOccurrence(st acceptors.State, reach acceptors.Reachability) Section {
 			}
 			s.Details = append(s.Details, detail)
 		}
-		addIf(&s.Details, st.CheckVotes() != nil, "The other answers apply the rules to the votes as they are. The simulator cannot hold such votes, so they have no witness.")
-		addIf(&s.Conventions, reach.NeedsRoom, fmt.Sprintf("The only ballots are %s, %s, %s and so on. The answer would differ if there were more ballots between or below those of the problem.",
-			st.Format(1), st.Format(2), st.Format(3)))
+		addIf(&s.Details, st.CheckVotes() != nil,
+			"The other answers apply the rules to the votes as they are. The simulator cannot hold such votes, so they have no witness.")
+		addIf(&s.Conventions, reach.NeedsRoom,
+			fmt.Sprintf("The only ballots are %s, %s, %s and so on. The answer would differ if there were more ballots between or below those of the problem.",
+				st.Format(1), st.Format(2), st.Format(3)))
 		addIf(&s.Conventions, st.IsTrace(), "The trace lists every message that the acceptors have received.")
 	case verdict.Undecided:
 		s.Undecided = true
-		s.Answer = fmt.Sprintf("Not decided. The search is limited to %d states; it found neither a history nor a proof that there is none.", acceptors.MaxStates)
+		s.Answer = fmt.Sprintf("Not decided. The search is limited to %d states; it found neither a history nor a proof that there is none.",
+			acceptors.MaxStates)
 		if first := reach.First; first != nil {
-			s.Answer = fmt.Sprintf("Not decided. '%s' in the row of %s needs a vote of %s, whose state is not given.", first.Text, st.Acceptors[first.Acceptor].Name, st.List(st.Unknown()))
+			s.Answer = fmt.Sprintf("Not decided. '%s' in the row of %s needs a vote of %s, whose state is not given.",
+				first.Text, st.Acceptors[first.Acceptor].Name, st.List(st.Unknown()))
 		}
 	case verdict.Yes:
 		s.Answer = "Yes. For example:"

@@ -47,7 +47,8 @@ func (r *Report) solveQuorum(s quorums.Sizes) {
 	if canMiss && len(s.Names) <= witness.MaxReplicas {
 		r.witness = func(name string) (witness.File, error) { return witness.Quorum(s, name) }
 	} else if canMiss {
-		r.Sections[0].Details = append(r.Sections[0].Details, fmt.Sprintf("There is no witness run: the simulator has at most %d replicas.", witness.MaxReplicas))
+		r.Sections[0].Details = append(r.Sections[0].Details,
+			fmt.Sprintf("There is no witness run: the simulator has at most %d replicas.", witness.MaxReplicas))
 	}
 }
 
@@ -79,7 +80,10 @@ func ReadsMeetWrites(s quorums.Sizes) Section {
 
 // WritesMeetWrites explains whether any two write quorums intersect.
 func WritesMeetWrites(s quorums.Sizes) Section {
-	return Section{Question: "Do any two write quorums meet?", Answer: explainMeeting(s, s.W, s.W, "2W", "A write to %s misses another to %s.")}
+	return Section{
+		Question: "Do any two write quorums meet?",
+		Answer:   explainMeeting(s, s.W, s.W, "2W", "A write to %s misses another to %s."),
+	}
 }
 
 // Tolerance explains how many replicas may fail.
@@ -107,7 +111,10 @@ func PermittedSizes(s quorums.Sizes) Section {
 		pairs = append(pairs, fmt.Sprintf("(%d, %d)", pair[0], pair[1]))
 	}
 	n := s.Total()
-	section := Section{Question: "Which sizes satisfy R + W > N and 2W > N?", Answer: "The minimal pairs (R, W) are " + prose.List(pairs) + ". Either number may be higher."}
+	section := Section{
+		Question: "Which sizes satisfy R + W > N and 2W > N?",
+		Answer:   "The minimal pairs (R, W) are " + prose.List(pairs) + ". Either number may be higher.",
+	}
 	addIf(&section.Details, s.W > 0, fmt.Sprintf("With W = %d, R + W > %d needs R = %d or more.", s.W, n, n-s.W+1))
 	addIf(&section.Details, s.R > 0, fmt.Sprintf("With R = %d, both need W = %d or more.", s.R, max(n-s.R+1, n/2+1)))
 	return section

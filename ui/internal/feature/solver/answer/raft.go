@@ -20,7 +20,8 @@ type raftFields struct {
 }
 
 func (r *Report) solveRaft(st raftlog.State) {
-	r.Reading = fmt.Sprintf("the Raft logs of %s, each entry as its term; a majority is %d", prose.Count(len(st), "server", "servers"), st.Majority())
+	r.Reading = fmt.Sprintf("the Raft logs of %s, each entry as its term; a majority is %d",
+		prose.Count(len(st), "server", "servers"), st.Majority())
 	fields := &raftFields{}
 	r.fields = fields
 	if st.IsComplete() {
@@ -31,7 +32,11 @@ func (r *Report) solveRaft(st raftlog.State) {
 		}
 		r.Sections = []Section{Election(st), Safety(st)}
 	} else {
-		r.Sections = []Section{{Question: "Who can win the next election, and which entries can never be overwritten?", Answer: "Not decided: that depends on the logs that are not given.", Undecided: true}}
+		r.Sections = []Section{{
+			Question:  "Who can win the next election, and which entries can never be overwritten?",
+			Answer:    "Not decided: that depends on the logs that are not given.",
+			Undecided: true,
+		}}
 	}
 	reach := st.Reach()
 	logs := reach
@@ -60,7 +65,8 @@ func isDown(s raftlog.Server) bool { return s.Down }
 // Election explains who can win the next election.
 func Election(st raftlog.State) Section {
 	s := Section{Question: "Who can win the next election?", Answer: "Nobody.", Conventions: []string{
-		fmt.Sprintf("The election has a term above all others, so no vote is spent yet, and it takes %d of all %d servers.", st.Majority(), len(st))}}
+		fmt.Sprintf("The election has a term above all others, so no vote is spent yet, and it takes %d of all %d servers.",
+			st.Majority(), len(st))}}
 	if electable := st.Electable(); len(electable) > 0 {
 		s.Answer = st.List(electable) + "."
 	}
@@ -93,7 +99,8 @@ func Candidacy(st raftlog.State, i int) string {
 	var reasons []string
 	addIf(&reasons, len(later) > 0, st.List(later)+prose.Plural(len(later), " has", " have")+" a later last term")
 	addIf(&reasons, len(longer) > 0, st.List(longer)+prose.Plural(len(longer), " has", " have")+" the same last term and a longer log")
-	return fmt.Sprintf("%s cannot: by %s it gets only %s, because %s.", name, raftlog.RuleUpToDate, prose.Count(len(c.Voters), "vote", "votes"), prose.List(reasons))
+	return fmt.Sprintf("%s cannot: by %s it gets only %s, because %s.",
+		name, raftlog.RuleUpToDate, prose.Count(len(c.Voters), "vote", "votes"), prose.List(reasons))
 }
 
 // Safety explains which entries can never be overwritten.
@@ -111,17 +118,21 @@ func Safety(st raftlog.State) Section {
 				holders = append(holders, i)
 			}
 		}
-		s.Answer = fmt.Sprintf("Those up to index %d, which is of term %d, in the %s of %s.", safety.Index, safety.Prefix.LastTerm(), prose.Plural(len(holders), "log", "logs"), st.List(holders))
-		s.Details = []string{fmt.Sprintf("By %s only %s can become leader, and %s them. A leader never removes its own entries, so every later leader has them too.",
+		s.Answer = fmt.Sprintf("Those up to index %d, which is of term %d, in the %s of %s.",
+			safety.Index, safety.Prefix.LastTerm(), prose.Plural(len(holders), "log", "logs"), st.List(holders))
+		s.Details = []string{fmt.Sprintf(
+			"By %s only %s can become leader, and %s them. A leader never removes its own entries, so every later leader has them too.",
 			raftlog.RuleUpToDate, st.List(leaders), prose.Plural(len(leaders), "it has", "each has"))}
 	}
 	if t := safety.Overwriter; t != nil {
 		s.Details = append(s.Details, describeOverwrite(st, safety))
 	}
 	addIf(&s.Conventions, slices.ContainsFunc(st, isDown), "A server that is down can restart with its log.")
-	addIf(&s.Conventions, st.Leader() < 0 && slices.ContainsFunc(st, func(s raftlog.Server) bool { return s.CurrentTerm() > s.Log.LastTerm() }),
+	isAheadOfLog := func(s raftlog.Server) bool { return s.CurrentTerm() > s.Log.LastTerm() }
+	addIf(&s.Conventions, st.Leader() < 0 && slices.ContainsFunc(st, isAheadOfLog),
 		"No server is still a leader unless its line says so.")
-	addIf(&s.Conventions, safety.NeedsWholeSuffix, "A leader sends all entries from nextIndex on in one AppendEntries. If it may send only some, fewer entries may be safe.")
+	addIf(&s.Conventions, safety.NeedsWholeSuffix,
+		"A leader sends all entries from nextIndex on in one AppendEntries. If it may send only some, fewer entries may be safe.")
 	return s
 }
 
@@ -154,8 +165,10 @@ func explainReachability(st raftlog.State, reach, logs raftlog.Reachability) Sec
 		}
 	}
 	if reach.Verdict == logs.Verdict {
-		addIf(&s.Conventions, reach.Verdict == verdict.Yes && slices.ContainsFunc(st, isTermOmitted), "An omitted current term is that of the server's last entry.")
-		addIf(&s.Details, reach.Verdict == verdict.No && st.CheckOrder() != nil, "The other answers apply the rules to the logs as they are. The simulator cannot hold such logs, so they have no witness.")
+		addIf(&s.Conventions, reach.Verdict == verdict.Yes && slices.ContainsFunc(st, isTermOmitted),
+			"An omitted current term is that of the server's last entry.")
+		addIf(&s.Details, reach.Verdict == verdict.No && st.CheckOrder() != nil,
+			"The other answers apply the rules to the logs as they are. The simulator cannot hold such logs, so they have no witness.")
 		return s
 	}
 	s = RaftOccurrence(st, logs)

@@ -57,14 +57,18 @@ func Order(s vectors.Set, a, b vectors.Version) string {
 	case vectors.After:
 		return fmt.Sprintf("%s is after %s: it is higher in %s, and lower in none.", a.Name, b.Name, list(c.Greater, ">"))
 	case vectors.Concurrent:
-		return fmt.Sprintf("%s and %s are concurrent: %[1]s is higher in %[3]s, but lower in %s.", a.Name, b.Name, list(c.Greater, ">"), list(c.Less, "<"))
+		return fmt.Sprintf("%s and %s are concurrent: %[1]s is higher in %[3]s, but lower in %s.",
+			a.Name, b.Name, list(c.Greater, ">"), list(c.Less, "<"))
 	}
 	return fmt.Sprintf("%s and %s are equal in every component.", a.Name, b.Name)
 }
 
 // Siblings explains which versions a replica keeps.
 func Siblings(s vectors.Set) Section {
-	section := Section{Question: "Which versions are siblings?", Answer: prose.List(s.Siblings()) + ": no other version is after them, so a replica keeps them all."}
+	section := Section{
+		Question: "Which versions are siblings?",
+		Answer:   prose.List(s.Siblings()) + ": no other version is after them, so a replica keeps them all.",
+	}
 	if slices.ContainsFunc(s.Versions, func(v vectors.Version) bool { return slices.Equal(v.Vector, s.Merge()) }) {
 		section.Answer = "There is no conflict: a replica keeps only " + strings.Join(s.Siblings(), " = ") + "."
 	}

@@ -99,7 +99,13 @@ func drawReplicas(s quorums.Sizes) *Picture {
 	for _, votes := range s.Weights {
 		cells = append(cells, network.Span{Text: strconv.Itoa(votes), Style: hueOf(0)})
 	}
-	return grid{corner: "replica", columns: s.Names, names: []string{"votes"}, cells: []network.Line{cells}, remarks: []string{notation.FormatSizes(s)}}.draw()
+	return grid{
+		corner:  "replica",
+		columns: s.Names,
+		names:   []string{"votes"},
+		cells:   []network.Line{cells},
+		remarks: []string{notation.FormatSizes(s)},
+	}.draw()
 }
 
 // describe returns a sentence for each row, with the column and the text of each box.

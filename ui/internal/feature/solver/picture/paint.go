@@ -23,7 +23,8 @@ func (p *Picture) Elements(ink *vector.Ink) (elements []string) {
 		}
 		switch s.kind {
 		case box:
-			add(`<rect x="%d" y="%d" width="%d" height="%d" rx="3" fill="%s" fill-opacity="0.14" stroke="%[5]s"/>`, s.x, s.y, s.x2-s.x, s.y2-s.y, colour)
+			add(`<rect x="%d" y="%d" width="%d" height="%d" rx="3" fill="%s" fill-opacity="0.14" stroke="%[5]s"/>`,
+				s.x, s.y, s.x2-s.x, s.y2-s.y, colour)
 		case guide:
 			add(`<path d="M%d %dL%d %d" stroke="%s"/>`, s.x, s.y, s.x2, s.y2, ink.Frame)
 		case stroke:
@@ -31,7 +32,8 @@ func (p *Picture) Elements(ink *vector.Ink) (elements []string) {
 		case arrow:
 			length := math.Hypot(float64(s.x2-s.x), float64(s.y2-s.y))
 			angle := math.Atan2(float64(s.y2-s.y), float64(s.x2-s.x)) * 180 / math.Pi
-			add(`<path transform="translate(%d %d) rotate(%.1f)" d="M0 0H%.1fl-9 -3.5v7l9 -3.5" stroke="%s" stroke-width="1.6" fill="%[5]s"/>`, s.x, s.y, angle, length-6, colour)
+			add(`<path transform="translate(%d %d) rotate(%.1f)" d="M0 0H%.1fl-9 -3.5v7l9 -3.5" stroke="%s" stroke-width="1.6" fill="%[5]s"/>`,
+				s.x, s.y, angle, length-6, colour)
 		case dot:
 			add(`<circle cx="%d" cy="%d" r="4" fill="%s"/>`, s.x, s.y, colour)
 		default:
@@ -45,7 +47,8 @@ func (p *Picture) Elements(ink *vector.Ink) (elements []string) {
 // SVG returns the picture as an SVG file for a light page.
 func (p *Picture) SVG() string {
 	return fmt.Sprintf(`<svg xmlns="http://www.w3.org/2000/svg" width="%d" height="%d" viewBox="0 0 %[1]d %[2]d" font-family="Helvetica, Arial, sans-serif" font-size="15">`+"\n"+
-		`<rect width="%[1]d" height="%[2]d" fill="%[3]s"/>`+"\n%s\n</svg>\n", p.Width, p.Height, vector.Light.Paper, strings.Join(p.Elements(vector.Light), "\n"))
+		`<rect width="%[1]d" height="%[2]d" fill="%[3]s"/>`+"\n%s\n</svg>\n",
+		p.Width, p.Height, vector.Light.Paper, strings.Join(p.Elements(vector.Light), "\n"))
 }
 
 // TikZColours returns the LaTeX definitions of the colours that TikZ uses.

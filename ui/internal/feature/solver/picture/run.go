@@ -15,7 +15,11 @@ import (
 )
 
 // stampLevels maps the diagrams of events to what they show.
-var stampLevels = map[string]stampLevel{session.DiagramEvents: noStamps, session.DiagramLamport: lamportStamps, session.DiagramVectors: bothStamps}
+var stampLevels = map[string]stampLevel{
+	session.DiagramEvents:  noStamps,
+	session.DiagramLamport: lamportStamps,
+	session.DiagramVectors: bothStamps,
+}
 
 // The fields of nodes that diagrams show, if a protocol has them.
 const (
@@ -153,7 +157,13 @@ func historyOf(at *timeline.Point) consistency.History {
 				continue
 			}
 			if !slices.Contains(ids, op.ID) {
-				o := consistency.Op{Client: slices.Index(clients, op.Client), Key: op.Args[0], Value: "?", Start: float64(p.Step), End: consistency.Pending}
+				o := consistency.Op{
+					Client: slices.Index(clients, op.Client),
+					Key:    op.Args[0],
+					Value:  "?",
+					Start:  float64(p.Step),
+					End:    consistency.Pending,
+				}
 				if len(op.Args) > 1 {
 					o.Write, o.Value = true, op.Args[1]
 				}

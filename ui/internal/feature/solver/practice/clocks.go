@@ -104,12 +104,14 @@ func askLamport(r *rand.Rand, variant int) *Question {
 		return nil
 	}
 	reason, _ := answer.Stamps(d, event)
-	prompt := fmt.Sprintf("Every clock starts at 0, and each send, receive or local event adds 1. What is the Lamport timestamp of event %s?", d.Events[event].Name)
+	prompt := fmt.Sprintf("Every clock starts at 0, and each send, receive or local event adds 1. What is the Lamport timestamp of event %s?",
+		d.Events[event].Name)
 	format := func(i int) string { return strconv.Itoa(d.Lamport[i]) }
 	q := newQuestion(clocksProblem(d), prompt, format(event), reason, describeChain(d, event, format))
 	add := func(stamp int, misconception string) { q.addNumber(stamp, strconv.Itoa, misconception, reason) }
 	add(stampWith(d, event, 1, mergeWithoutTick)[0], "a receive only takes the maximum, and adds nothing")
-	add(stampWith(d, event, 1, func(own, message []int, _, _ int) { own[0] = message[0] + 1 })[0], "a receive always takes the message's timestamp plus 1")
+	add(stampWith(d, event, 1, func(own, message []int, _, _ int) { own[0] = message[0] + 1 })[0],
+		"a receive always takes the message's timestamp plus 1")
 	add(sum(d.Vector[event]), "a timestamp counts all the events that lead to it")
 	q.addNumbers(d.Lamport[event], strconv.Itoa, reason)
 	return q.selectOptions(variant)
@@ -128,7 +130,9 @@ func askVector(r *rand.Rand, variant int) *Question {
 		return nil
 	}
 	_, reason := answer.Stamps(d, event)
-	prompt := fmt.Sprintf("Every vector starts at [0,0,0], and each send, receive or local event counts. What is the vector timestamp [P1,P2,P3] of event %s?", d.Events[event].Name)
+	prompt := fmt.Sprintf(
+		"Every vector starts at [0,0,0], and each send, receive or local event counts. What is the vector timestamp [P1,P2,P3] of event %s?",
+		d.Events[event].Name)
 	format := func(i int) string { return picture.FormatVector(d.Vector[i]) }
 	q := newQuestion(clocksProblem(d), prompt, format(event), reason, describeChain(d, event, format))
 	senderTicks := stampWith(d, event, len(d.Nodes), func(own, message []int, receiver, sender int) {
@@ -172,8 +176,10 @@ func askRelation(r *rand.Rand, variant int) *Question {
 	}
 	x, y, reason := d.Events[a].Name, d.Events[b].Name, answer.Relation(d, a, b)
 	q := &Question{Problem: clocksProblem(d), Explanation: []string{reason},
-		Prompt: fmt.Sprintf("The Lamport timestamp of event %s is %d, and that of event %s is %d. How are the two events related?", x, d.Lamport[a], y, d.Lamport[b])}
-	return q.withFixedOptions([]string{x + " happens before " + y, y + " happens before " + x, "they are concurrent"}, key, trap, misconception, reason)
+		Prompt: fmt.Sprintf("The Lamport timestamp of event %s is %d, and that of event %s is %d. How are the two events related?",
+			x, d.Lamport[a], y, d.Lamport[b])}
+	return q.withFixedOptions([]string{x + " happens before " + y, y + " happens before " + x, "they are concurrent"},
+		key, trap, misconception, reason)
 }
 
 // hasDirectMessage reports whether one message orders a before b. Events are sorted by node.

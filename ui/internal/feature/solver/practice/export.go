@@ -39,7 +39,8 @@ func exportMarkdown(s *Series, count int) string {
 	escape := strings.NewReplacer("[", `\[`, "]", `\]`, "<", `\<`).Replace
 	var problems, keys strings.Builder
 	for n, q := range s.Take(count) {
-		fmt.Fprintf(&problems, "\n## Problem %d\n\n```text\n%s\n```\n\n%s\n\n", n+1, strings.Join(picture.Of(q.Problem).Text(), "\n"), escape(q.Prompt))
+		fmt.Fprintf(&problems, "\n## Problem %d\n\n```text\n%s\n```\n\n%s\n\n",
+			n+1, strings.Join(picture.Of(q.Problem).Text(), "\n"), escape(q.Prompt))
 		for i, o := range q.Options {
 			fmt.Fprintf(&problems, "- **%s.** %s\n", Letter(i), escape(o.Text))
 		}
@@ -57,10 +58,12 @@ var escapeLaTeX = strings.NewReplacer(`\`, `\textbackslash{}`, "{", `\{`, "}", `
 
 func exportLaTeX(s *Series, count int) string {
 	var b strings.Builder
-	b.WriteString("% Remove the option \"answers\" for the students' copy.\n\\documentclass[answers]{exam}\n\\usepackage{tikz}\n" + picture.TikZColours())
+	b.WriteString("% Remove the option \"answers\" for the students' copy.\n\\documentclass[answers]{exam}\n\\usepackage{tikz}\n" +
+		picture.TikZColours())
 	fmt.Fprintf(&b, "\\begin{document}\n\\section*{%s}\n\\begin{questions}\n", escapeLaTeX(s.title()))
 	for _, q := range s.Take(count) {
-		fmt.Fprintf(&b, "\n\\question\n\\begin{minipage}[t]{\\linewidth}\n%s\n\\begin{center}\n%s\\end{center}\n\\begin{choices}\n", escapeLaTeX(q.Prompt), picture.Of(q.Problem).TikZ(escapeLaTeX))
+		fmt.Fprintf(&b, "\n\\question\n\\begin{minipage}[t]{\\linewidth}\n%s\n\\begin{center}\n%s\\end{center}\n\\begin{choices}\n",
+			escapeLaTeX(q.Prompt), picture.Of(q.Problem).TikZ(escapeLaTeX))
 		for _, o := range q.Options {
 			command := `\choice`
 			if o.IsRight {
@@ -68,7 +71,8 @@ func exportLaTeX(s *Series, count int) string {
 			}
 			fmt.Fprintf(&b, "%s %s\n", command, escapeLaTeX(o.Text))
 		}
-		fmt.Fprintf(&b, "\\end{choices}\n\\end{minipage}\n\\begin{solution}\n%s\n\n%s\n\\end{solution}\n", escapeLaTeX(strings.Join(q.Explanation, "\n\n")), escapeLaTeX(strings.Join(q.pitfalls(), " ")))
+		fmt.Fprintf(&b, "\\end{choices}\n\\end{minipage}\n\\begin{solution}\n%s\n\n%s\n\\end{solution}\n",
+			escapeLaTeX(strings.Join(q.Explanation, "\n\n")), escapeLaTeX(strings.Join(q.pitfalls(), " ")))
 	}
 	return b.String() + "\n\\end{questions}\n\\end{document}\n"
 }
@@ -129,7 +133,12 @@ func exportMoodle(s *Series, count int) string {
 	quiz := moodleQuiz{Questions: []moodleQuestion{{Type: "category", Category: moodlePlain("$course$/" + Topic(s.Kind))}}}
 	for n, q := range s.Take(count) {
 		drawing, text := picture.Of(q.Problem), moodleHTML(q.Prompt)
-		text.File = &moodleFile{fmt.Sprintf("%s-%d-%d.svg", s.Kind, s.Seed, n+1), "/", "base64", base64.StdEncoding.EncodeToString([]byte(drawing.SVG()))}
+		text.File = &moodleFile{
+			fmt.Sprintf("%s-%d-%d.svg", s.Kind, s.Seed, n+1),
+			"/",
+			"base64",
+			base64.StdEncoding.EncodeToString([]byte(drawing.SVG())),
+		}
 		text.Text.Content += fmt.Sprintf(`<p><img src="@@PLUGINFILE@@/%s" width="%d" height="%d" alt="%s"></p>`,
 			text.File.Name, drawing.Width, drawing.Height, html.EscapeString(strings.ReplaceAll(strings.TrimSpace(q.Problem.Format()), "\n", "; ")))
 		question := moodleQuestion{Type: "multichoice", Name: moodlePlain(fmt.Sprintf("%s, problem %d", s.title(), n+1)), Text: text,

@@ -110,7 +110,8 @@ func askModel(r *rand.Rand, variant int) *Question {
 			return nil
 		}
 	}
-	if (strongest > 0 && h.Decide(consistency.Model(strongest-1)) != verdict.No) || (strongest < 3 && h.Decide(consistency.Model(strongest)) != verdict.Yes) {
+	if (strongest > 0 && h.Decide(consistency.Model(strongest-1)) != verdict.No) ||
+		(strongest < 3 && h.Decide(consistency.Model(strongest)) != verdict.Yes) {
 		return nil
 	}
 	misconception, trap := findTrap(h, strongest, variant/outcomes%2 == 0)

@@ -100,7 +100,8 @@ func askForced(r *rand.Rand, variant int) *Question {
 	if right == free {
 		reason, run = st.List(quorum)+" report no vote, so no value can have been chosen, and the proposer is free.", witness.Free
 	}
-	prompt := fmt.Sprintf("%sA proposer starts ballot %s, and gets promises from %s. Which value must it propose?", paxosIntroduction, st.Format(st.HighestBallot()+1), st.List(quorum))
+	prompt := fmt.Sprintf("%sA proposer starts ballot %s, and gets promises from %s. Which value must it propose?",
+		paxosIntroduction, st.Format(st.HighestBallot()+1), st.List(quorum))
 	q := newQuestion(paxosProblem(st), prompt, right, reason)
 	add := func(text, misconception string) {
 		if text != "" {
@@ -134,7 +135,12 @@ func askChosen(r *rand.Rand, variant int) *Question {
 	q := newQuestion(paxosProblem(st), paxosIntroduction+"Which value has been chosen?", right, paragraphs(s)...)
 	q.addWrong(Option{Text: nothing, Misconception: "a higher ballot undoes a choice", Reason: reason})
 	q.addWrong(Option{Text: acrossBallots, Misconception: "votes from different ballots add up", Reason: reason, Witness: witness.Occurs})
-	q.addWrong(Option{Text: lastVote(st).Value, Misconception: "the value of the highest ballot is chosen", Reason: s.Answer, Witness: witness.Occurs})
+	q.addWrong(Option{
+		Text:          lastVote(st).Value,
+		Misconception: "the value of the highest ballot is chosen",
+		Reason:        s.Answer,
+		Witness:       witness.Occurs,
+	})
 	for _, value := range paxosValues {
 		q.addWrong(Option{Text: value, Reason: "No majority has accepted it in one ballot."})
 	}
@@ -157,7 +163,8 @@ func askVotesOccur(r *rand.Rand, variant int) *Question {
 	if reach.Verdict != wanted || (wanted == verdict.No && reach.Violation.Rule != acceptors.RuleHighestVote) {
 		return nil
 	}
-	return askOccurs(paxosProblem(st), paxosIntroduction+"Ballots are whole numbers. ", wanted, withoutRuleNumbers(answer.PaxosOccurrence(st, reach)),
+	return askOccurs(paxosProblem(st), paxosIntroduction+"Ballots are whole numbers. ",
+		wanted, withoutRuleNumbers(answer.PaxosOccurrence(st, reach)),
 		"a value that a majority holds, in whatever ballots, is chosen", "any value may be proposed as long as none is chosen")
 }
 

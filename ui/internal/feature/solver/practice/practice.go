@@ -207,7 +207,9 @@ type vectorTrap struct {
 // withVectorOptions offers the four combinations of two changes to the right vector. One change, or both
 // together, make one of the traps. So no option is more like the others than the rest are. It returns
 // nil if the key cannot have the variant's rank.
-func (q *Question) withVectorOptions(r *rand.Rand, variant int, right []int, traps []vectorTrap, format func([]int) string, reason string) *Question {
+func (q *Question) withVectorOptions(
+	r *rand.Rand, variant int, right []int, traps []vectorTrap, format func([]int) string, reason string,
+) *Question {
 	trap := pick(r, traps)
 	var differing, same []int
 	for _, i := range r.Perm(len(right)) {

@@ -55,7 +55,12 @@ func askOverlap(r *rand.Rand, variant int) *Question {
 	reads, writes := answer.ReadsMeetWrites(s), answer.WritesMeetWrites(s)
 	q := &Question{Problem: quorumProblem(s), Prompt: describeSizes(s) + "Which quorums always have a replica in common?",
 		Explanation: []string{reads.Question + " " + reads.Answer, writes.Question + " " + writes.Answer}}
-	options := []string{"a read and a write, and two writes", "only a read and a write", "only two writes", "neither a read and a write, nor two writes"}
+	options := []string{
+		"a read and a write, and two writes",
+		"only a read and a write",
+		"only two writes",
+		"neither a read and a write, nor two writes",
+	}
 	q.withFixedOptions(options, key, trap, misconception, strings.Join(q.Explanation, " "))
 	q.Options[trap].Witness = run
 	return q
@@ -72,7 +77,8 @@ func askTolerance(r *rand.Rand, variant int) *Question {
 		return nil
 	}
 	reason := answer.Tolerance(s).Answer
-	q := newQuestion(quorumProblem(s), describeSizes(s)+"How many replicas may be down while "+operation+" still succeed?", strconv.Itoa(n-size), reason)
+	q := newQuestion(quorumProblem(s),
+		describeSizes(s)+"How many replicas may be down while "+operation+" still succeed?", strconv.Itoa(n-size), reason)
 	q.addNumber(n-size+1, strconv.Itoa, "one replica fewer than a quorum is enough", reason)
 	q.addNumber(n-size-1, strconv.Itoa, "more than a quorum must be up", reason)
 	q.addNumbers(n-size, strconv.Itoa, reason)
@@ -91,7 +97,9 @@ func askSmallestRead(r *rand.Rand, variant int) *Question {
 		return nil
 	}
 	reason := fmt.Sprintf("There are N = %d votes in all. %s", s.Total(), answer.PermittedSizes(s).Details[0])
-	prompt := fmt.Sprintf("Each box shows the votes of a replica. A write needs W = %d votes. What is the smallest R such that R + W exceeds the number of all votes?", s.W)
+	prompt := fmt.Sprintf(
+		"Each box shows the votes of a replica. A write needs W = %d votes. What is the smallest R such that R + W exceeds the number of all votes?",
+		s.W)
 	q := newQuestion(quorumProblem(s), prompt, strconv.Itoa(right), reason)
 	q.addNumber(right-1, strconv.Itoa, "R + W = N is enough", reason)
 	q.addNumber(s.Total()/2+1, strconv.Itoa, "a read needs a majority", reason)

@@ -71,7 +71,8 @@ func askElectable(r *rand.Rand, variant int) *Question {
 	if isTooLong(st) || slices.Equal(byLength, right) {
 		return nil
 	}
-	q := newQuestion(raftProblem(st), raftIntroduction+"Which servers can win the next election?", st.List(right), answer.Election(st).Details...)
+	q := newQuestion(raftProblem(st), raftIntroduction+"Which servers can win the next election?",
+		st.List(right), answer.Election(st).Details...)
 	add := func(winners []int, misconception string) {
 		for i := range st {
 			if wins := slices.Contains(right, i); wins != slices.Contains(winners, i) {
@@ -128,9 +129,18 @@ func askSafe(r *rand.Rand, variant int) *Question {
 	q := newQuestion(raftProblem(st), prompt, text(safety.Index), paragraphs(section)...)
 	add := func(index int, misconception string) {
 		if index > safety.Index && index <= len(holder.Log) {
-			q.addWrong(Option{Text: text(index), Misconception: misconception, Reason: section.Details[len(section.Details)-1], Witness: witness.Overwrite})
+			q.addWrong(Option{
+				Text:          text(index),
+				Misconception: misconception,
+				Reason:        section.Details[len(section.Details)-1],
+				Witness:       witness.Overwrite,
+			})
 		} else if index > 0 && index < safety.Index {
-			q.addWrong(Option{Text: text(index), Misconception: misconception, Reason: fmt.Sprintf("The entries up to index %d are safe. %s", safety.Index, section.Details[0])})
+			q.addWrong(Option{
+				Text:          text(index),
+				Misconception: misconception,
+				Reason:        fmt.Sprintf("The entries up to index %d are safe. %s", safety.Index, section.Details[0]),
+			})
 		}
 	}
 	add(onMajority, "an entry is safe once a majority has it")
@@ -153,7 +163,8 @@ func askLogsOccur(r *rand.Rand, variant int) *Question {
 	}
 	// Both outcomes look alike: a log with a later term lacks an entry that a majority has.
 	shared := replicatedPrefix(st, st.Majority())
-	if isTooLong(st) || !slices.ContainsFunc(st, func(s raftlog.Server) bool { return !s.Log.HasPrefix(shared) && s.Log.LastTerm() > shared.LastTerm() }) {
+	divergesLater := func(s raftlog.Server) bool { return !s.Log.HasPrefix(shared) && s.Log.LastTerm() > shared.LastTerm() }
+	if isTooLong(st) || !slices.ContainsFunc(st, divergesLater) {
 		return nil
 	}
 	reach := st.Reach()
@@ -169,7 +180,10 @@ func askLogsOccur(r *rand.Rand, variant int) *Question {
 func askOccurs(p *notation.Problem, introduction string, v verdict.Verdict, s answer.Section, saysNo, saysYes string) *Question {
 	q := &Question{Problem: p, Prompt: introduction + "Can this state occur?", Explanation: paragraphs(s)}
 	if v == verdict.Yes {
-		q.Options = []Option{{Text: "yes", IsRight: true}, {Text: "no", Misconception: saysNo, Reason: "This history leads to it. " + strings.Join(s.Details, " "), Witness: witness.Occurs}}
+		q.Options = []Option{
+			{Text: "yes", IsRight: true},
+			{Text: "no", Misconception: saysNo, Reason: "This history leads to it. " + strings.Join(s.Details, " "), Witness: witness.Occurs},
+		}
 	} else {
 		q.Options = []Option{{Text: "yes", Misconception: saysYes, Reason: strings.TrimPrefix(s.Answer, "No. ")}, {Text: "no", IsRight: true}}
 	}

@@ -73,7 +73,8 @@ func askSiblings(r *rand.Rand, variant int) *Question {
 	}
 	section := answer.Siblings(s)
 	reason := strings.Join(paragraphs(section), " ")
-	q := newQuestion(vectorProblem(s), vectorIntroduction+"A replica receives them all. Which does it keep?", prose.List(siblings), paragraphs(section)...)
+	q := newQuestion(vectorProblem(s), vectorIntroduction+"A replica receives them all. Which does it keep?",
+		prose.List(siblings), paragraphs(section)...)
 	add := func(versions []vectors.Version, misconception string) {
 		var names []string
 		for _, v := range versions[:len(siblings)] {
@@ -98,7 +99,8 @@ func askMerge(r *rand.Rand, variant int) *Question {
 		return nil
 	}
 	reason := "The merge is " + s.Format(s.Merge()) + ": the maximum of each counter."
-	q := newQuestion(vectorProblem(s), vectorIntroduction+"A client reads both. What is their merge, before it writes again?", s.Format(s.Merge()), reason)
+	q := newQuestion(vectorProblem(s),
+		vectorIntroduction+"A client reads both. What is their merge, before it writes again?", s.Format(s.Merge()), reason)
 	added := slices.Clone(s.Versions[0].Vector)
 	for i, count := range s.Versions[1].Vector {
 		added[i] += count

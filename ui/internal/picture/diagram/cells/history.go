@@ -8,7 +8,11 @@ import (
 
 // toneStyles are the styles of the tones of a history.
 var toneStyles = [...]canvas.Style{
-	diagram.Faint: canvas.Muted, diagram.Strong: canvas.Plain.Bold(), diagram.Good: canvas.Good.Bold(), diagram.Bad: canvas.Danger.Bold(), diagram.Lit: canvas.Fresh.Bold(),
+	diagram.Faint:  canvas.Muted,
+	diagram.Strong: canvas.Plain.Bold(),
+	diagram.Good:   canvas.Good.Bold(),
+	diagram.Bad:    canvas.Danger.Bold(),
+	diagram.Lit:    canvas.Fresh.Bold(),
 }
 
 func toneStyle(t *diagram.Placed) canvas.Style {

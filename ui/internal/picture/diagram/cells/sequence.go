@@ -25,9 +25,10 @@ type Diagram struct {
 	Look func(m *diagram.Moment) Look
 	Lane func(l *diagram.Lifeline) Look
 	// zoomed out: the symbol (Mark and Ink) of an event on a lane
-	Mark        func(moment int, l *diagram.Lifeline) (Look, bool)
-	Write       func(c *canvas.Canvas, x, y, most int, text string, st canvas.Style) int // writes text, colouring node names
-	OnNextArrow func(c *canvas.Canvas, y, from, to int)                                  // is told where the arrow of Next is drawn; may be nil
+	Mark  func(moment int, l *diagram.Lifeline) (Look, bool)
+	Write func(c *canvas.Canvas, x, y, most int, text string, st canvas.Style) int // writes text, colouring node names
+	// OnNextArrow is told where the arrow of Next is drawn. It may be nil.
+	OnNextArrow func(c *canvas.Canvas, y, from, to int)
 
 	c             *canvas.Canvas
 	edge          int // width of the left margin, for lane names or step numbers

@@ -104,7 +104,8 @@ func (d *drawing) labelMessages() {
 // areAlike reports whether the arrows of two moments are one broadcast, or like replies to one node.
 func (d *drawing) areAlike(i, j int) bool {
 	a, b := &d.t.Moments[i], &d.t.Moments[j]
-	return a.Text == b.Text && a.Arrow.Hue == b.Arrow.Hue && (a.Arrow.Sent == b.Arrow.Sent || (a.Arrow.To == b.Arrow.To && a.Arrow.From != b.Arrow.From))
+	return a.Text == b.Text && a.Arrow.Hue == b.Arrow.Hue &&
+		(a.Arrow.Sent == b.Arrow.Sent || (a.Arrow.To == b.Arrow.To && a.Arrow.From != b.Arrow.From))
 }
 
 // roomOn returns the number of gaps between lanes that the arrows of some moments cross.

@@ -306,12 +306,16 @@ func (d *drawing) drawCurve(x1, y1, mx, my, x2, y2 float64, colour, look string)
 	length := math.Hypot(x2-mx, y2-my)
 	ux, uy := (x2-mx)/length, (y2-my)/length
 	x2, y2 = x2-ux*6, y2-uy*6
-	d.Add(`<path d="M%.0f %.0fQ%.0f %.0f %.0f %.0f" stroke="%s" stroke-width="1.8" fill="none"%s/>`, x1, y1, mx, my, x2-ux*7, y2-uy*7, colour, look)
+	d.Add(`<path d="M%.0f %.0fQ%.0f %.0f %.0f %.0f" stroke="%s" stroke-width="1.8" fill="none"%s/>`,
+		x1, y1, mx, my, x2-ux*7, y2-uy*7, colour, look)
 	d.Add(`<path d="M%.1f %.1fL%.1f %.1fL%.1f %.1fZ" fill="%s"/>`, x2, y2, x2-ux*10-uy*4, y2-uy*10+ux*4, x2-ux*10+uy*4, y2-uy*10-ux*4, colour)
 	last := [2]float64{x1, y1}
 	for i := 1; i <= curveSegments && !d.down; i++ { // record it, so that labels avoid it
 		t := float64(i) / curveSegments
-		at := [2]float64{interpolate(interpolate(x1, mx, t), interpolate(mx, x2, t), t), interpolate(interpolate(y1, my, t), interpolate(my, y2, t), t)}
+		at := [2]float64{
+			interpolate(interpolate(x1, mx, t), interpolate(mx, x2, t), t),
+			interpolate(interpolate(y1, my, t), interpolate(my, y2, t), t),
+		}
 		d.lines = append(d.lines, [4]float64{last[0], last[1], at[0], at[1]})
 		last = at
 	}

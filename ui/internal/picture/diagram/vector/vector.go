@@ -12,7 +12,18 @@ import (
 
 // Ruler measures in pixels.
 var Ruler = &diagram.Ruler{
-	Text: BoldWidth, ProseWidth: PlainWidth, Line: 21, Lane: 32, RowPadding: 13, Edge: 9, BracketWidth: 9, Gap: 16, Margin: 12, MinInboxWidth: 210, EqualColumnsLimit: 620, CentresValues: true,
+	Text:              BoldWidth,
+	ProseWidth:        PlainWidth,
+	Line:              21,
+	Lane:              32,
+	RowPadding:        13,
+	Edge:              9,
+	BracketWidth:      9,
+	Gap:               16,
+	Margin:            12,
+	MinInboxWidth:     210,
+	EqualColumnsLimit: 620,
+	CentresValues:     true,
 }
 
 // Ink is a colour palette.

@@ -112,7 +112,9 @@ func orderAnswers(card *cards.Card) []int {
 // and puts in the text and pictures that are on the projector. projected is nil if the presenter's screen supplies none.
 func (l *Lecture) buildCard(r *runview.Run, projected *exhibit.Exhibit, pair *runview.Pairing) audienceCard {
 	if slide, isSlide := playlist.SlideOf(r.Script); isSlide {
-		return audienceCard{Card: cards.Card{Kind: cardpage.Slide, Title: narrate.Clean(slide.Title), Says: prose.FormatEach(slide.Paragraphs, narrate.Clean)}}
+		return audienceCard{
+			Card: cards.Card{Kind: cardpage.Slide, Title: narrate.Clean(slide.Title), Says: prose.FormatEach(slide.Paragraphs, narrate.Clean)},
+		}
 	}
 
 	scriptCard := l.cardMaker.Card(r.Session, l.counts)
@@ -166,7 +168,9 @@ func withProjectorText(card cards.Card, shown *exhibit.Exhibit) cards.Card {
 
 // buildComparedCard returns the audience's card for two runs that the projector shows side by side. first is the
 // card of the left run, r. pair is set while the scripts of both runs play in step.
-func (l *Lecture) buildComparedCard(first cards.Card, r *runview.Run, projected *exhibit.Exhibit, pair *runview.Pairing, size cellSize) cards.Compared {
+func (l *Lecture) buildComparedCard(
+	first cards.Card, r *runview.Run, projected *exhibit.Exhibit, pair *runview.Pairing, size cellSize,
+) cards.Compared {
 	var result cards.Compared
 	if pair == nil || projected.IsConclusion {
 		// The projector's text covers both runs.

@@ -19,7 +19,13 @@ func (l *Lecture) describePairing(r *runview.Run, p *runview.Pairing) *live.Besi
 	for _, e := range p.Second.Narration(p.Right, r.Lesson.Answers) {
 		seen.Entries = append(seen.Entries, script.Entry{Kind: e.Kind, Text: e.Text})
 	}
-	b := &live.Beside{Text: seen.HandedOut().Print(), Moment: p.Moment, Moments: p.Moments, Asks: p.Question != nil, Contrast: p.Contrast.Question}
+	b := &live.Beside{
+		Text:     seen.HandedOut().Print(),
+		Moment:   p.Moment,
+		Moments:  p.Moments,
+		Asks:     p.Question != nil,
+		Contrast: p.Contrast.Question,
+	}
 	for i, a := range p.Contrast.Answers {
 		b.Words[i], b.Reasons[i] = a.Word, a.Why
 	}

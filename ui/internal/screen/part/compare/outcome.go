@@ -48,7 +48,8 @@ func (o *Outcome) Sentences() []string {
 // Keys returns the keys that step through the two runs.
 func (o *Outcome) Keys() (own, clicker keymap.Table) {
 	return keymap.Table{
-		keymap.New(keymap.Run, "forward", "right l", "Step both runs forward", keymap.With(o.move, 1)).InFooter(4).WithFooterPartner("back").WithFooterWord("step"),
+		keymap.New(keymap.Run, "forward", "right l", "Step both runs forward", keymap.With(o.move, 1)).
+			InFooter(4).WithFooterPartner("back").WithFooterWord("step"),
 		keymap.New(keymap.Run, "back", "left h", "Step both runs back", keymap.With(o.move, -1)),
 		keymap.New(keymap.Run, "start", "g", "Go to where the runs part", keymap.With(o.move, -len(o.runs.Steps))),
 		keymap.New(keymap.Run, "end", "G end", "Go to the end of both runs", keymap.With(o.move, len(o.runs.Steps))),

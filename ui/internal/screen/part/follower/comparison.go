@@ -25,7 +25,13 @@ func (f *Follower) mirrorComparison() error {
 	if err != nil {
 		return err
 	}
-	p := &runview.Pairing{Second: second, Right: second.Points[len(second.Points)-1], Moment: b.Moment, Moments: b.Moments, Contrast: narrate.Comparison{Question: narrate.Clean(b.Contrast)}}
+	p := &runview.Pairing{
+		Second:   second,
+		Right:    second.Points[len(second.Points)-1],
+		Moment:   b.Moment,
+		Moments:  b.Moments,
+		Contrast: narrate.Comparison{Question: narrate.Clean(b.Contrast)},
+	}
 	for i := range p.Contrast.Answers {
 		p.Contrast.Answers[i].Word, p.Contrast.Answers[i].Why = narrate.Clean(b.Words[i]), narrate.Clean(b.Reasons[i])
 	}

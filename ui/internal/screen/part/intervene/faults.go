@@ -149,7 +149,9 @@ func (s Situation) askForMessage(action, question string, offerFor func(engine.C
 // newMessagePicker returns a picker of one or more messages, and the messages in the picker's order. The cursor
 // starts on the selected message, or else on messages[0]. It prefers one that can arrive, unless the user has selected
 // another by hand. offerFor returns the effect of picking a message.
-func (s Situation) newMessagePicker(question string, messages []engine.Choice, offerFor func(engine.Choice) Offer) (p *Picker, listed []engine.Choice) {
+func (s Situation) newMessagePicker(
+	question string, messages []engine.Choice, offerFor func(engine.Choice) Offer,
+) (p *Picker, listed []engine.Choice) {
 	listed = slices.Clone(messages)
 	numbered := sortNumbered(s.Run.View.World.System(), listed)
 

@@ -82,7 +82,8 @@ func localAddresses() []string {
 				continue
 			}
 			rank := 0
-			if slices.ContainsFunc([]string{"docker", "br-", "veth", "virbr", "vmnet", "vbox", "bridge"}, func(p string) bool { return strings.HasPrefix(strings.ToLower(i.Name), p) }) {
+			isPrefixOfName := func(p string) bool { return strings.HasPrefix(strings.ToLower(i.Name), p) }
+			if slices.ContainsFunc([]string{"docker", "br-", "veth", "virbr", "vmnet", "vbox", "bridge"}, isPrefixOfName) {
 				rank = 1
 			}
 			all = append(all, found{of.IP, rank})

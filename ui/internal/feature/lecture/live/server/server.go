@@ -65,8 +65,12 @@ func New(feed *live.Feed, room *live.Room, files []File) *Server {
 	handleFiles(mux, files)
 	s.http = http.Server{
 		Handler:           mux,
-		ReadHeaderTimeout: headerTimeout, ReadTimeout: headerTimeout, IdleTimeout: idleTimeout, WriteTimeout: writeTimeout, MaxHeaderBytes: maxHeaderBytes,
-		ErrorLog: discardLog,
+		ReadHeaderTimeout: headerTimeout,
+		ReadTimeout:       headerTimeout,
+		IdleTimeout:       idleTimeout,
+		WriteTimeout:      writeTimeout,
+		MaxHeaderBytes:    maxHeaderBytes,
+		ErrorLog:          discardLog,
 	}
 	return s
 }
@@ -93,7 +97,8 @@ func (s *Server) ExpectFiles() (finish func([]File, error)) {
 		select {
 		case <-soon.Done():
 			w.Header().Set("Refresh", "2")
-			http.Error(w, "This view is being built, and opens when it is ready. Go back to follow and vote meanwhile.", http.StatusServiceUnavailable)
+			http.Error(w, "This view is being built, and opens when it is ready. Go back to follow and vote meanwhile.",
+				http.StatusServiceUnavailable)
 		case <-ready:
 			if failure != nil {
 				http.Error(w, "This view could not be built on the lecturer's computer. Go back to follow and vote.", http.StatusNotFound)

@@ -26,7 +26,8 @@ func (st State) CheckVotes() *verdict.Violation {
 		}
 		for _, b := range st.Acceptors {
 			if a.Vote.Ballot == b.Vote.Ballot && a.Vote != b.Vote {
-				return verdict.Violationf(RuleOneValue, "%s has accepted %s and %s has accepted %s. A ballot belongs to one proposer, which proposes one value in it.",
+				return verdict.Violationf(RuleOneValue,
+					"%s has accepted %s and %s has accepted %s. A ballot belongs to one proposer, which proposes one value in it.",
 					a.Name, st.FormatVote(a.Vote), b.Name, st.FormatVote(b.Vote))
 			}
 		}
@@ -41,7 +42,8 @@ func (st State) CheckVotes() *verdict.Violation {
 }
 
 func (st State) explainTwoValues(a, b Vote) *verdict.Violation {
-	return verdict.Violationf(RuleOneValue, "Both %s and %s were proposed. A ballot belongs to one proposer, which proposes one value in it.", st.FormatVote(a), st.FormatVote(b))
+	return verdict.Violationf(RuleOneValue, "Both %s and %s were proposed. A ballot belongs to one proposer, which proposes one value in it.",
+		st.FormatVote(a), st.FormatVote(b))
 }
 
 // checkRules returns the violations that show without a search.
@@ -52,7 +54,8 @@ func (st State) checkRules() *verdict.Violation {
 	chosen, isChosen := st.MajorityVote()
 	for _, v := range st.Proposals() {
 		if isChosen && v.Ballot > chosen.Ballot && v.Value != chosen.Value {
-			return verdict.Violationf(RuleChosenStays, "%s is chosen in ballot %s. Every quorum of ballot %s includes an acceptor that voted for it, so that ballot cannot have the value %s.",
+			return verdict.Violationf(RuleChosenStays,
+				"%s is chosen in ballot %s. Every quorum of ballot %s includes an acceptor that voted for it, so that ballot cannot have the value %s.",
 				chosen.Value, st.Format(chosen.Ballot), st.Format(v.Ballot), v.Value)
 		}
 		if joined := st.Filter(func(a Acceptor) bool { return a.canJoin(v.Ballot) }); joined.Size() < st.Majority() {

@@ -50,7 +50,8 @@ type rawArrow struct {
 func (r *diagramReader) readDirective(l line) bool {
 	s := arrowFiller().ReplaceAllString(l.text, " ")
 	matches := arrow().FindAllStringSubmatch(s, -1)
-	hasOddName := slices.ContainsFunc(matches, func(m []string) bool { return m[1] != "" && !eventLabel().MatchString(m[1]) }) // "lost: b -> c"
+	// An example is "lost: b -> c".
+	hasOddName := slices.ContainsFunc(matches, func(m []string) bool { return m[1] != "" && !eventLabel().MatchString(m[1]) })
 	if len(matches) == 0 || hasOddName || messageWord().MatchString(s) || word().MatchString(arrow().ReplaceAllString(s, "")) {
 		return false
 	}
@@ -158,7 +159,9 @@ func (r *diagramReader) finish(p *Problem) error {
 	case len(r.events) == 0:
 		return &Error{Problem: "found no event; expected a line such as " + examples[Clocks]}
 	case len(r.events) > clocks.MaxEvents || len(r.nodes) > clocks.MaxNodes:
-		return &Error{Problem: fmt.Sprintf("the diagram is too large; expected at most %d processes and %d events", clocks.MaxNodes, clocks.MaxEvents)}
+		return &Error{
+			Problem: fmt.Sprintf("the diagram is too large; expected at most %d processes and %d events", clocks.MaxNodes, clocks.MaxEvents),
+		}
 	}
 	slices.SortStableFunc(r.events, func(a, b rawEvent) int { return a.Node - b.Node })
 	for _, step := range []func(*Problem) error{r.nameEvents, r.applyArrows, r.nameMessages, r.checkPeers} {
@@ -261,7 +264,8 @@ func (r *diagramReader) nameMessages(p *Problem) error {
 	for i := range r.events {
 		e := &r.events[i]
 		if e.Kind == clocks.Receive && e.Message == "" {
-			return e.line.errorf("%s receives more from %s than that sends to it; name the messages, as in 'send m1' and 'recv m1'", r.nodes[e.Node], e.peers[0])
+			return e.line.errorf("%s receives more from %s than that sends to it; name the messages, as in 'send m1' and 'recv m1'",
+				r.nodes[e.Node], e.peers[0])
 		}
 		e.Message = messages.canonical(e.Message)
 	}
@@ -277,7 +281,8 @@ func (r *diagramReader) checkPeers(*Problem) error {
 			}
 		}
 		for _, other := range r.events {
-			if peers := spellings(e.peers); len(peers) > 0 && other.Kind != e.Kind && other.Message == e.Message && peers.find("all") < 0 && peers.find(r.nodes[other.Node]) < 0 {
+			peers := spellings(e.peers)
+			if len(peers) > 0 && other.Kind != e.Kind && other.Message == e.Message && peers.find("all") < 0 && peers.find(r.nodes[other.Node]) < 0 {
 				return e.line.errorf("the other end of %s is %s, not %s; correct one of the two lines", e.Message, r.nodes[other.Node], e.peers[0])
 			}
 		}

@@ -288,7 +288,8 @@ func (r *historyReader) checkOps() error {
 		case i == consistency.MaxOps:
 			return op.errorf("there are more than %d operations; leave out some that do not matter", i)
 		case op.isTimed != first.isTimed || op.isBar != first.isBar:
-			return op.errorf("this line gives times differently from line %d; expected intervals for all operations, bars for all, or no times", first.number)
+			return op.errorf("this line gives times differently from line %d; expected intervals for all operations, bars for all, or no times",
+				first.number)
 		case op.unit == "s" && slices.ContainsFunc(r.ops, func(other rawOp) bool { return other.isTimed && other.unit == "" }):
 			return op.errorf("only some times have a unit; expected ms or s in every interval, or in none")
 		case (op.Key == "") != (first.Key == ""):
@@ -302,7 +303,8 @@ func (r *historyReader) checkOps() error {
 	slices.SortStableFunc(r.ops, func(a, b rawOp) int { return cmp.Or(a.Client-b.Client, cmp.Compare(a.Start, b.Start)) })
 	for i, op := range r.ops[1:] {
 		if previous := r.ops[i]; previous.Client == op.Client && op.Start < previous.End {
-			return op.errorf("two operations of %s overlap, but a client waits for each reply; give one of them to another client", r.clients[op.Client])
+			return op.errorf("two operations of %s overlap, but a client waits for each reply; give one of them to another client",
+				r.clients[op.Client])
 		}
 	}
 	return nil

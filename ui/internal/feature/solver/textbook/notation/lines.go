@@ -89,7 +89,10 @@ func splitLines(src []byte) (lines []line, title string, _ error) {
 	var whole []line
 	for i, raw := range strings.Split(decoded, "\n") {
 		if len(raw) > maxLineSize || len(whole) == maxLines {
-			return nil, "", &Error{Line: i + 1, Problem: fmt.Sprintf("the input is too long here; expected at most %d lines of %d bytes", maxLines, maxLineSize)}
+			return nil, "", &Error{
+				Line:    i + 1,
+				Problem: fmt.Sprintf("the input is too long here; expected at most %d lines of %d bytes", maxLines, maxLineSize),
+			}
 		}
 		l := line{number: i + 1, raw: raw}
 		l.text, l.aside = cutAside(normalize(raw))
@@ -198,7 +201,8 @@ func splitRows(l line) []line {
 // withLabel splits the line into name, remark and body. The first cell of a table row is its name.
 func (l line) withLabel() line {
 	s := l.text
-	if cells := strings.Split(strings.TrimPrefix(strings.TrimSpace(s), "|"), "|"); len(cells) > 1 && !bars().MatchString(s) && !label().MatchString(s) {
+	cells := strings.Split(strings.TrimPrefix(strings.TrimSpace(s), "|"), "|")
+	if len(cells) > 1 && !bars().MatchString(s) && !label().MatchString(s) {
 		s = strings.TrimSuffix(strings.TrimSpace(cells[0]), ":") + ": " + strings.Join(cells[1:], ",")
 	}
 	l.body = s
@@ -225,8 +229,10 @@ func labelBareRows(lines []line) {
 		}
 	}
 	for i, m := range bare {
-		if m != nil && (strings.EqualFold(m[1], "leader") || slices.ContainsFunc(names, func(n string) bool { return n != m[1] && areSiblings(n, m[1]) })) {
-			if !isSentence(m[3]) || startsTrace(m[3]) || opStart().MatchString(m[3]) || paxosWord().MatchString(m[3]) || messageWord().MatchString(m[3]) {
+		isSibling := func(n string) bool { return n != m[1] && areSiblings(n, m[1]) }
+		if m != nil && (strings.EqualFold(m[1], "leader") || slices.ContainsFunc(names, isSibling)) {
+			if !isSentence(m[3]) || startsTrace(m[3]) || opStart().MatchString(m[3]) ||
+				paxosWord().MatchString(m[3]) || messageWord().MatchString(m[3]) {
 				lines[i].name, lines[i].body = m[1], m[3]
 			}
 		}
@@ -308,9 +314,10 @@ func isSentence(s string) bool {
 
 var (
 	downList     = compile(`(?i)^\s*(?:down|crashed|failed|dead|offline)\s*[:= ](.*)$`)
-	downSentence = compile(`(?i)^\s*(` + namePattern + `(?:(?:\s*,\s*|\s+and\s+)` + namePattern + `)*)\s+(?:(?:is|are|has|have)\s+)?(?:down|crashed|crashes|failed|fails|dead|offline)\.?$`)
-	listItem     = compile(`(?i)(?:server|node|acceptor) \w+|[\pL\pN][\pL\pN_'-]*`)
-	downWord     = compile(`(?i)\b(?:down|crashed|failed|dead|offline)\b`)
+	downSentence = compile(`(?i)^\s*(` + namePattern + `(?:(?:\s*,\s*|\s+and\s+)` + namePattern +
+		`)*)\s+(?:(?:is|are|has|have)\s+)?(?:down|crashed|crashes|failed|fails|dead|offline)\.?$`)
+	listItem = compile(`(?i)(?:server|node|acceptor) \w+|[\pL\pN][\pL\pN_'-]*`)
+	downWord = compile(`(?i)\b(?:down|crashed|failed|dead|offline)\b`)
 )
 
 // readDown returns the nodes of a line such as "down: S3" or "S1 and S2 are down".

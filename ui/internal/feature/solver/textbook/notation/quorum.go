@@ -12,13 +12,15 @@ import (
 
 const (
 	replicaWords = `replicas|servers|nodes|copies|sites`
-	sizeNames    = `(?:(n|rf|replication[ _]?factor|(?:number of )?(?:` + replicaWords + `))|(r|[nvq]_?r|read[ _]?quorums?(?: size)?)|(w|[nvq]_?w|write[ _]?quorums?(?: size)?))`
+	sizeNames    = `(?:(n|rf|replication[ _]?factor|(?:number of )?(?:` + replicaWords +
+		`))|(r|[nvq]_?r|read[ _]?quorums?(?: size)?)|(w|[nvq]_?w|write[ _]?quorums?(?: size)?))`
 )
 
 var (
 	// sizeGiven matches a size, and any sign of arithmetic around it. Its groups are that sign, N, R, W,
 	// the value, and what follows it.
-	sizeGiven    = compile(`(?i)([-+*/]\s*)?\b` + sizeNames + `(?:\s*\([NRW]\))?\s*(?:[=:]|\bis\b|\bof\b)\s*(\d+|(?:n|all|one|two|three|quorum|majority)\b)(\s*[-+*/%]\s*[\d(fnrw]|[.,]\d|\s+\d|\pL)?`)
+	sizeGiven = compile(`(?i)([-+*/]\s*)?\b` + sizeNames +
+		`(?:\s*\([NRW]\))?\s*(?:[=:]|\bis\b|\bof\b)\s*(\d+|(?:n|all|one|two|three|quorum|majority)\b)(\s*[-+*/%]\s*[\d(fnrw]|[.,]\d|\s+\d|\pL)?`)
 	sharedSize   = compile(`(?i)\b([nrw])\s*=\s*((?:[nrw]\s*=\s*)+(\w+))`)
 	sizeTuple    = compile(`(?i)\(?\b([nrw])\s*[,/]\s*([nrw])(?:\s*[,/]\s*([nrw]))?\s*\)?\s*[=:]\s*\(?\s*(\d+)\s*[,/]\s*(\d+)(?:\s*[,/]\s*(\d+))?\s*\)?`)
 	replicaCount = compile(`(?i)\b(\d+) (?:` + replicaWords + `)\b`)
@@ -123,7 +125,10 @@ func (r *sizeReader) readReplicas(s *quorums.Sizes) error {
 		*s = quorums.Unweighted(atoi(n.node), 0, 0)
 		return nil
 	case len(r.weights) > quorums.MaxNodes || slices.Max(r.weights) > quorums.MaxWeight || slices.Max(r.weights) == 0:
-		return &Error{Problem: fmt.Sprintf("the weights are out of range; expected up to %d, each from 0 to %d and not all 0", quorums.MaxNodes, quorums.MaxWeight)}
+		return &Error{
+			Problem: fmt.Sprintf("the weights are out of range; expected up to %d, each from 0 to %d and not all 0",
+				quorums.MaxNodes, quorums.MaxWeight),
+		}
 	}
 	*s = quorums.New(r.weights, 0, 0)
 	if !slices.Contains(r.names, "") {

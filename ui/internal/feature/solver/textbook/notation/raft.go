@@ -19,7 +19,8 @@ var (
 	entryGroup  = compile(`[(\[{<]([^()\[\]{}<>]*(?:<-[^()\[\]{}<>]*)?)[)\]}>]`)
 	entryWord   = compile(`^(?:[tT]?(\d+)|([\pL\pN_=]+)@(\d+)|(\d+)[:/]([\pL][\pL\pN_=]*)|(\d+)[.:/](\d+))\.?$`)
 
-	leaderLine     = compile(`(?i)^\s*(?:leader\s*[:=]\s*(\pL[\pL\pN_-]*(?: \d)?)|(` + namePattern + `) (?:leads|is (?:the )?(?:current )?leader))[\s,(]*(?:(?:for |in |of )?term\s*[:=]?\s*(\d+))?[).]*$`)
+	leaderLine = compile(`(?i)^\s*(?:leader\s*[:=]\s*(\pL[\pL\pN_-]*(?: \d)?)|(` + namePattern +
+		`) (?:leads|is (?:the )?(?:current )?leader))[\s,(]*(?:(?:for |in |of )?term\s*[:=]?\s*(\d+))?[).]*$`)
 	commonTermLine = compile(`(?i)^\s*(?:current[ _]?)?term\s*[:=]?\s*(\d+)$`)
 	indexLine      = compile(`(?i)^[\s|,;]*(?:(?:log[ _])?(?:index(?:es)?|indices|idx|slot|entry|position|server)\s*:?)?((?:[\s|,;]*\d+\b)+)[\s|,;]*$`)
 	number         = compile(`\d+`)

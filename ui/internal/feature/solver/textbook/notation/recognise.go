@@ -108,7 +108,8 @@ func (r *vectorReader) isUnmistakable(areNodes, fitOtherKind bool) bool {
 	case slices.ContainsFunc(r.components, isNumber): // {1:2, 2:3} may be a log
 		return !fitOtherKind && r.isBracketed()
 	case areNodes:
-		return r.hasNamedComponents() && (areAll(serverName().MatchString) || areAll(acceptorName().MatchString) || (r.isBracketed() && !fitOtherKind))
+		return r.hasNamedComponents() &&
+			(areAll(serverName().MatchString) || areAll(acceptorName().MatchString) || (r.isBracketed() && !fitOtherKind))
 	case r.hasNamedComponents():
 		return r.isBracketed() || areAll(shortName().MatchString)
 	}

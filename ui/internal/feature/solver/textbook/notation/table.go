@@ -39,7 +39,11 @@ var columns = []column{
 	{headerPattern(`role|state|status|op|operation|type`), "", fieldRank},
 	{headerPattern(`(?:highest|last|max)?(?:` + promiseWords + `)(?:ballot|proposal|number|seen)?`), "promised ", fieldRank},
 	{headerPattern(`(?:last)?(?:accepted|voted?)?(?:v|val|value)|` + valueWords + `|result|returns|returned`), "value ", valueRank},
-	{headerPattern(`(?:highest|last)?(?:` + acceptWords + `)(?:ballot|proposal|number)?|ballot|proposal|proposalnumber|b|n`), "accepted ", keyRank},
+	{
+		headerPattern(`(?:highest|last)?(?:` + acceptWords + `)(?:ballot|proposal|number)?|ballot|proposal|proposalnumber|b|n`),
+		"accepted ",
+		keyRank,
+	},
 	{headerPattern(`key|register|variable|object`), "", keyRank},
 	{headerPattern(`(?:start|begin|call|invoke|invoked|invocation)(?:time)?|interval|time`), "from ", startRank},
 	{headerPattern(`(?:end|finish|return|response)(?:time)?`), "to ", endRank},
@@ -124,7 +128,8 @@ func applyHeaders(lines []line) (out []line, err error) {
 func findTable(lines []line) (t table, found bool) {
 	for _, delimiter := range []string{"|", "\t", ",", ";", " "} {
 		t = table{line: lines[0], header: splitCells(lines[0], delimiter)}
-		if words := strings.Fields(t.text); delimiter == " " && len(t.header) == 1 && !slices.ContainsFunc(words[1:], func(w string) bool { return !isField(w) }) {
+		isNotField := func(w string) bool { return !isField(w) }
+		if words := strings.Fields(t.text); delimiter == " " && len(t.header) == 1 && !slices.ContainsFunc(words[1:], isNotField) {
 			t.header = words
 		}
 		if len(t.header) < 2 || !t.looksLikeHeader() {
@@ -151,7 +156,8 @@ func findTable(lines []line) (t table, found bool) {
 // withoutEmptyColumn removes the last column if it is what a delimiter at the end of each line leaves.
 func (t table) withoutEmptyColumn() table {
 	last := len(t.header) - 1
-	if last < 2 || t.header[last] != "" || slices.ContainsFunc(t.rows, func(row tableRow) bool { return strings.Join(row.cells[min(last, len(row.cells)):], "") != "" }) {
+	fillsLast := func(row tableRow) bool { return strings.Join(row.cells[min(last, len(row.cells)):], "") != "" }
+	if last < 2 || t.header[last] != "" || slices.ContainsFunc(t.rows, fillsLast) {
 		return t
 	}
 	t.header = t.header[:last]
@@ -260,10 +266,13 @@ func (t table) classifyColumns() (meanings []column, indexes string, err error) 
 			c, indexes = column{rank: entryRank}, indexes+" "+cell
 		case i == 0 && indexHeader().MatchString(foldHeader(cell)):
 		case !known && i == 1 && len(t.header) > 3 && (table{header: t.header[:3]}).namesNodes():
-			odd := t.header[1+slices.IndexFunc(t.header[1:], func(name string) bool { return !(table{header: []string{"", cell, name}}).namesNodes() })]
+			isOdd := func(name string) bool { return !(table{header: []string{"", cell, name}}).namesNodes() }
+			odd := t.header[1+slices.IndexFunc(t.header[1:], isOdd)]
 			return nil, "", t.errorf("the column '%s' is not a node like %s; remove it", usertext.Short(odd), cell)
 		case !known:
-			return nil, "", t.errorf("the column '%s' is not known; remove it, or use headers such as log, term, promised, accepted, value, start, end or vector", usertext.Short(cell))
+			return nil, "", t.errorf(
+				"the column '%s' is not known; remove it, or use headers such as log, term, promised, accepted, value, start, end or vector",
+				usertext.Short(cell))
 		}
 		meanings = append(meanings, c)
 	}
@@ -303,7 +312,8 @@ func (t table) toLines() (lines []line, err error) {
 	}
 	kind := t.findKind()
 	if kind == Paxos && (indexes != "" || t.namesNodes()) {
-		return nil, t.errorf("the column '%s' is not a field of an acceptor; use the headers promised, accepted and value, or rows such as 'A1: p1 a1X' without a header", usertext.Short(t.header[1]))
+		return nil, t.errorf("the column '%s' is not a field of an acceptor; use the headers promised, accepted and value, or rows such as 'A1: p1 a1X' without a header",
+			usertext.Short(t.header[1]))
 	}
 	if indexes != "" && kind == "" {
 		lines = append(lines, line{number: t.number, text: "index" + indexes})
@@ -312,8 +322,10 @@ func (t table) toLines() (lines []line, err error) {
 		if last := len(meanings) - 1; len(row.cells) > len(meanings) && meanings[last].label == "log " {
 			row.cells = append(row.cells[:last], strings.Join(row.cells[last:], ","))
 		}
-		if len(row.cells) > len(meanings) || (len(row.cells) < len(meanings) && !strings.ContainsAny(row.raw, "|,;\t") && !isNone(strings.Join(row.cells[1:], ""))) {
-			return nil, row.errorf("the row has %d cells, but the header in line %d has %d; separate the cells with | or commas", len(row.cells), t.number, len(meanings))
+		if len(row.cells) > len(meanings) ||
+			(len(row.cells) < len(meanings) && !strings.ContainsAny(row.raw, "|,;\t") && !isNone(strings.Join(row.cells[1:], ""))) {
+			return nil, row.errorf("the row has %d cells, but the header in line %d has %d; separate the cells with | or commas",
+				len(row.cells), t.number, len(meanings))
 		}
 		lines = append(lines, line{number: row.number, text: joinCells(meanings, row.cells), aside: row.aside, kind: kind})
 	}

@@ -91,7 +91,8 @@ func appendEntry(entries []traceEntry, e traceEntry) []traceEntry {
 	case e.Event != acceptors.Restart && isDown:
 		implied.Event = acceptors.Restart
 		return append(entries, implied, e)
-	case e.Stated == acceptors.Granted && last.Stated == acceptors.Unstated && e.Event == last.Event && e.ballot == last.ballot && (e.Value == "" || e.Value == last.Value):
+	case e.Stated == acceptors.Granted && last.Stated == acceptors.Unstated &&
+		e.Event == last.Event && e.ballot == last.ballot && (e.Value == "" || e.Value == last.Value):
 		last.Stated = acceptors.Granted
 		return entries
 	}
@@ -161,7 +162,8 @@ func newEntry(verb string) (e traceEntry) {
 // readValue reads the value at the start of s, if the entry lacks one, and returns its length. A long
 // word after a space is a value only in an entry that is spaced throughout, as "A 3.1 pear" is.
 func (e *traceEntry) readValue(s string, isSpaced bool) int {
-	if e.Event == acceptors.Prepare || e.Value != "" || replyMark().MatchString(s) || bareReply().MatchString(s) || crashEntry().MatchString(s) {
+	if e.Event == acceptors.Prepare || e.Value != "" || replyMark().MatchString(s) ||
+		bareReply().MatchString(s) || crashEntry().MatchString(s) {
 		return 0
 	}
 	if m := attachedValue().FindStringSubmatch(s); m != nil {

@@ -16,7 +16,8 @@ const commentAdvice = "Put # before a title or a question, but note that a comme
 
 // errProse returns the error for words of a line that are not in the notation of a kind.
 func (l line) errProse(words string, kind Kind) error {
-	return l.errorf("'%s' is not understood; expected a line such as %s. %s", usertext.Short(strings.TrimSpace(words)), examples[kind], commentAdvice)
+	return l.errorf("'%s' is not understood; expected a line such as %s. %s",
+		usertext.Short(strings.TrimSpace(words)), examples[kind], commentAdvice)
 }
 
 // errNoKind returns the error for input that has no row of any kind. It is the only error of several lines.
@@ -25,7 +26,8 @@ func errNoKind(lines []line) error {
 	if len(lines) > 0 {
 		first := lines[max(0, slices.IndexFunc(lines, func(l line) bool { return l.name == "" }))] // named lines may be events
 		e.Line = first.number
-		e.Problem = fmt.Sprintf("'%s' is not understood. %s. Expected lines such as:", usertext.Short(strings.TrimSpace(first.text)), commentAdvice)
+		e.Problem = fmt.Sprintf("'%s' is not understood. %s. Expected lines such as:",
+			usertext.Short(strings.TrimSpace(first.text)), commentAdvice)
 	}
 	for _, kind := range Kinds() {
 		e.Problem += fmt.Sprintf("\n  %-8s %s", kind, examples[kind])
@@ -83,7 +85,8 @@ func (l line) withStatus(kind Kind) line {
 func (l line) checkAside(kind Kind) error {
 	switch {
 	case l.hasStatus && l.isComment():
-		return l.errorf("'%s' looks like a status, but a comment is not read; write it after an arrow, as in '<- crashed'", usertext.Short(l.aside))
+		return l.errorf("'%s' looks like a status, but a comment is not read; write it after an arrow, as in '<- crashed'",
+			usertext.Short(l.aside))
 	case !l.hasStatus && !l.isComment():
 		return l.errProse(l.aside, kind)
 	}

@@ -178,7 +178,8 @@ func (r *vectorReader) finish(p *Problem) error {
 		case row.isNamed != first.isNamed:
 			return row.errorf("only one of this vector and that in line %d names its components; name them in all vectors, or in none", first.number)
 		case !row.isNamed && len(row.counts) != len(first.counts):
-			return row.errorf("the vector has %d components, but that in line %d has %d; expected the same number, or names as in {A:2, B:1}", len(row.counts), first.number, len(first.counts))
+			return row.errorf("the vector has %d components, but that in line %d has %d; expected the same number, or names as in {A:2, B:1}",
+				len(row.counts), first.number, len(first.counts))
 		case len(row.counts) > vectors.MaxComponents || slices.ContainsFunc(row.counts, func(n int) bool { return n > vectors.MaxCount }):
 			return row.errorf("the vector is too large; expected at most %d components, each up to %d", vectors.MaxComponents, vectors.MaxCount)
 		case row.isNamed:

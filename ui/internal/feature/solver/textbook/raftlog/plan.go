@@ -106,7 +106,8 @@ func (p Plan) complete(st State, limits []int) bool {
 		}
 	}
 	for i, s := range st {
-		if (!s.Unknown && !slices.Equal(s.Log, logs[i])) || (s.Leads && !slices.ContainsFunc(p, func(t Term) bool { return t.Leader == i && t.Number == s.CurrentTerm() })) {
+		isOwnTerm := func(t Term) bool { return t.Leader == i && t.Number == s.CurrentTerm() }
+		if (!s.Unknown && !slices.Equal(s.Log, logs[i])) || (s.Leads && !slices.ContainsFunc(p, isOwnTerm)) {
 			return false
 		}
 	}

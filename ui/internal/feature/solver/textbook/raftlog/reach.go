@@ -197,8 +197,9 @@ func (s *search) explain(m model) *verdict.Violation {
 			}
 		}
 	}
-	return verdict.Violationf(RuleUpToDate, "A leader keeps its entries until a later leader overwrites them, and until then it cannot vote for a less up-to-date log. "+
-		"Every choice of leaders and voters for %s %s, and for terms that left no entry, lacks a majority in some election or ends with other logs.",
+	return verdict.Violationf(RuleUpToDate,
+		"A leader keeps its entries until a later leader overwrites them, and until then it cannot vote for a less up-to-date log. "+
+			"Every choice of leaders and voters for %s %s, and for terms that left no entry, lacks a majority in some election or ends with other logs.",
 		prose.Plural(len(terms), "term", "terms"), prose.List(terms))
 }
 
@@ -222,7 +223,8 @@ func (s *search) explainElection(st stage) *verdict.Violation {
 		return nil
 	}
 	v := verdict.Violationf(RuleUpToDate, "The leader of term %d was elected with %s, and needed %d votes. %s %s more up-to-date entries from before that term. Later leaders cannot have supplied %s, so too few servers could vote for it.",
-		st.term, start.Describe(), s.state.Majority(), s.state.List(ahead), prose.Plural(len(ahead), "has", "have"), prose.Plural(len(ahead), "them", "enough of them"))
+		st.term, start.Describe(), s.state.Majority(), s.state.List(ahead),
+		prose.Plural(len(ahead), "has", "have"), prose.Plural(len(ahead), "them", "enough of them"))
 	if len(behind) > 0 {
 		v.Reason += fmt.Sprintf(" %s %s not reached term %d.", s.state.List(behind), prose.Plural(len(behind), "has", "have"), st.term)
 	}

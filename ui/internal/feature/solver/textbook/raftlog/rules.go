@@ -28,7 +28,9 @@ func (st State) CheckOrder() *verdict.Violation {
 			}
 		}
 		if s.CurrentTerm() < s.Log.LastTerm() {
-			return verdict.Violationf(RuleTermsGrow, "%s is in term %d, but has an entry of term %d. A server adopts the term of the leader that sends it an entry.", s.Name, s.Term, s.Log.LastTerm())
+			return verdict.Violationf(RuleTermsGrow,
+				"%s is in term %d, but has an entry of term %d. A server adopts the term of the leader that sends it an entry.",
+				s.Name, s.Term, s.Log.LastTerm())
 		}
 	}
 	return nil
@@ -72,10 +74,13 @@ func checkLogMatching(a, b Server) *verdict.Violation {
 		switch {
 		case a.Log[i] != b.Log[i]:
 		case i > shared:
-			return verdict.Violationf(RuleLogMatching, "%s and %s both have an entry of term %d at index %d, so their logs must be identical up to there. They differ at index %d.",
+			return verdict.Violationf(RuleLogMatching,
+				"%s and %s both have an entry of term %d at index %d, so their logs must be identical up to there. They differ at index %d.",
 				a.Name, b.Name, a.Log[i], i+1, shared+1)
 		case i < min(len(a.Commands), len(b.Commands)) && a.Commands[i] != "" && b.Commands[i] != "" && a.Commands[i] != b.Commands[i]:
-			return verdict.Violationf(RuleLogMatching, "%s and %s have different commands at index %d, both of term %d. A leader creates at most one entry per index.", a.Name, b.Name, i+1, a.Log[i])
+			return verdict.Violationf(RuleLogMatching,
+				"%s and %s have different commands at index %d, both of term %d. A leader creates at most one entry per index.",
+				a.Name, b.Name, i+1, a.Log[i])
 		}
 	}
 	return nil
@@ -94,7 +99,8 @@ func checkTermStarts(a, b Server) *verdict.Violation {
 func checkLeaderLog(leader, s Server) *verdict.Violation {
 	for i, term := range s.Log {
 		if leader.Leads && !leader.Unknown && term == leader.CurrentTerm() && !leader.Log.HasPrefix(s.Log[:i+1]) {
-			return verdict.Violationf(RuleAppendOnly, "%s has an entry of term %d at index %d that %s lacks. %s leads that term, so it created the entry, and a leader never removes one.",
+			return verdict.Violationf(RuleAppendOnly,
+				"%s has an entry of term %d at index %d that %s lacks. %s leads that term, so it created the entry, and a leader never removes one.",
 				s.Name, term, i+1, leader.Name, leader.Name)
 		}
 	}
@@ -107,6 +113,7 @@ func (st State) checkMajority(term int, limits []int) *verdict.Violation {
 	if len(reached) >= st.Majority() {
 		return nil
 	}
-	return verdict.Violationf(RuleMajority, "The leader of term %d needed %d votes, and a server that votes adopts the term. Only %s %s reached term %d.",
+	return verdict.Violationf(RuleMajority,
+		"The leader of term %d needed %d votes, and a server that votes adopts the term. Only %s %s reached term %d.",
 		term, st.Majority(), st.List(reached), prose.Plural(len(reached), "has", "have"), term)
 }

@@ -101,7 +101,8 @@ func (r *paxosRecorder) formatHeader() string {
 	if r.state.IsTrace() {
 		title = "A Paxos figure as a run"
 	}
-	header := fmt.Sprintf("title: %s\nprotocol: paxos\nparams:\n  proposers: %d\n  acceptors: %d\n  learners: 0\n", title, r.proposers, len(r.state.Acceptors))
+	header := fmt.Sprintf("title: %s\nprotocol: paxos\nparams:\n  proposers: %d\n  acceptors: %d\n  learners: 0\n",
+		title, r.proposers, len(r.state.Acceptors))
 	if r.state.IsTrace() && len(r.ballots) > 0 {
 		header += "  notation: " + r.formatNotation() + "\n"
 	}

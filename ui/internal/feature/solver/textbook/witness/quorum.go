@@ -22,7 +22,9 @@ const MaxReplicas = 9
 func Quorum(s quorums.Sizes, name string) (File, error) {
 	r := &recorder{}
 	n := len(s.Names)
-	header := fmt.Sprintf("title: Witness for a problem on quorums\nprotocol: quorum\nparams:\n  nodes: %d\n  n: %[1]d\n  r: %d\n  w: %d\n  repair: none\n", n, min(s.R, n), min(s.W, n))
+	header := fmt.Sprintf(
+		"title: Witness for a problem on quorums\nprotocol: quorum\nparams:\n  nodes: %d\n  n: %[1]d\n  r: %d\n  w: %d\n  repair: none\n",
+		n, min(s.R, n), min(s.W, n))
 	r.begin(header+r.nameNodes("dev", s.Names, func(name string) bool { return name == "c1" || name == "c2" }), nil)
 	request := func(client, call, count string, quorum []string) {
 		var ids []string
