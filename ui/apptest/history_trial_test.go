@@ -433,6 +433,7 @@ func (h *historyTrial) undo() bool {
 	}
 
 	isOwnDelay := func(e script.Entry) bool { return e.Kind == script.Delay && e.Line == 0 }
+	delete(h.model.actedAt, pathOf(h.cursor()))
 	if slices.ContainsFunc(h.session().Inputs.PendingAt(h.cursor()).Lines, isOwnDelay) { // the next step follows that action
 		h.model.actedAt[pathOf(h.cursor())] = maps.Clone(h.model.fates)
 	}

@@ -33,7 +33,7 @@ func (j *Journal) RestoreRecording(recording *script.Script) {
 		switch {
 		case e.Kind == script.Blank:
 			r.deleteTexts(func(kind script.EntryKind) bool { return recfile.IsDeletion(*e, kind) })
-		case e.Kind == script.Ask && !isFromFile(*e):
+		case e.Kind == script.Ask && !isFromFile(*e) && !r.hasQuestion(e):
 			_ = j.Annotate(e.Kind, recfile.EditedText(e)) // it comes from a file
 		case !isAnnotation(e) || r.isScriptText(e):
 		case !isFromFile(*e) && j.Annotation(e.Kind) != "": // an edit has the whole text of its point
@@ -115,6 +115,11 @@ func (r *retaker) isScriptText(e *script.Entry) bool {
 	return len(e.Claims) > 0 || r.texts[e.Kind] <= len(current)
 }
 
+// hasQuestion reports whether the cursor has a question already, because the user has saved it to the script's file.
+func (r *retaker) hasQuestion(e *script.Entry) bool {
+	return r.Journal.Annotation(script.Ask) == recfile.EditedText(e)
+}
+
 // repeatDeletions deletes the texts that the script has just played, if the recording has none of their kind in their
 // place. Only an unchanged built-in scenario tells that the user has deleted them. Any other script may have got them since.
 func (r *retaker) repeatDeletions() {
@@ -140,8 +145,8 @@ func (r *retaker) repeatTrim(recording *script.Script) {
 		return
 	}
 
-	if h.Begin != old.Begin || h.End != old.End {
-		r.Journal.ReplaceTrim(rundoc.NewTrim(h.Begin, h.End, doc.LineThrough(r.Timeline.Cursor())))
+	if trim := rundoc.NewTrim(h.Begin, h.End, doc.LineThrough(r.Timeline.Cursor())); trim != old {
+		r.Journal.ReplaceTrim(trim)
 	}
 }
 

@@ -35,7 +35,8 @@ func (s *Session) Undo() string {
 		return msgNothingToUndo
 	}
 	s.revealRecording()
-	if last.IsDelay() && last.StepAfterDelay == nil {
+	next, _ := s.History.Next()
+	if last.IsDelay() && last.StepAfterDelay == nil && next.Visit != nil && slices.ContainsFunc(next.Inputs, isUsersDelay) {
 		s.playAhead(s.Timeline.Cursor().Step + 1)
 	}
 	if revealed := s.LastIntervention(); !last.IsDelay() || revealed.Delay == last.Delay { // the next step may have that delay

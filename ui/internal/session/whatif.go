@@ -165,9 +165,6 @@ func (s *Session) isSuggestedByChallenge(fault engine.Choice) bool {
 
 // playAhead reveals the current line up to a step. The cursor stays where it is.
 func (s *Session) playAhead(step int) {
-	line := s.History.Line()
-	if stop := line[min(step, len(line)-1)]; !stop.IsOwn {
-		s.History.Reveal(stop.ID)
-		s.refresh()
-	}
+	s.History.RevealLine(step)
+	s.refresh()
 }

@@ -153,6 +153,17 @@ func (e *Editor) Reveal(id int) {
 	e.revealThrough(id)
 }
 
+// RevealLine is like Reveal for the stops of the current line up to a step. Other lines remain unseen.
+func (e *Editor) RevealLine(step int) {
+	line := e.line[:min(step+1, len(e.line))]
+	for _, stop := range line {
+		e.noteSeen(stop.Visit)
+	}
+	if last := line[len(line)-1]; !last.IsOwn {
+		e.revealThrough(last.ID)
+	}
+}
+
 func (e *Editor) revealThrough(id int) {
 	defer e.log.addCuts(e.doc)
 	for v := e.Unrevealed(); v != nil && v.ID <= id; v = e.Unrevealed() {
@@ -270,8 +281,14 @@ func (e *Editor) GoToStop(t *Tour, i int) {
 // Seek moves the cursor to a step of the line, or to its nearest end. It reveals what is on the way.
 func (e *Editor) Seek(step int) {
 	step = max(0, min(step, len(e.line)-1))
-	if step != e.cursor.At.Step || e.cursor.IsJump() {
-		e.moveTo(e.line[step])
+	if step == e.cursor.At.Step && !e.cursor.IsJump() {
+		return
+	}
+
+	e.moveTo(e.line[step])
+	if e.endsView(e.cursor.At) && e.Tour(e.View).HasVisit(e.cursor.Visit) { // the view joins the later visits to that point
+		t := e.Tour(e.View)
+		e.moveTo(t.Stops[t.Find(e.cursor.Visit)])
 	}
 }
 
@@ -443,10 +460,6 @@ func (e *Editor) Forward() {
 	}
 
 	e.Seek(e.cursor.At.Step + 1)
-	if e.endsView(e.cursor.At) && e.Tour(e.View).HasVisit(e.cursor.Visit) { // the view joins the later visits to that point
-		t := e.Tour(e.View)
-		e.moveTo(t.Stops[t.Find(e.cursor.Visit)])
-	}
 }
 
 // FindCursor returns the index of the cursor's stop in a tour, or -1. At a fork, that is the stop from which the tour goes on
