@@ -55,7 +55,7 @@ func (h *historyTrial) save(asCopy bool) *runContent {
 	h.judge(lawKeeps, m.findLoss(content, false))
 	h.judge(lawDrops, m.findRevival(content))
 	h.judge(lawInvents, m.findStep(content, unknownStep, "it invents"))
-	h.checkTrim("the file", content)
+	h.checkTrim("the file", content, h.session().Script.Head.Encoding == 0)
 	if h.start == "written" {
 		h.judge(lawLayout, findLostComment())
 	}
@@ -63,8 +63,10 @@ func (h *historyTrial) save(asCopy bool) *runContent {
 }
 
 // checkTrim does not apply to a file that ends before the trim's step, as the log of a scenario may.
-func (h *historyTrial) checkTrim(name string, c *runContent) {
-	if want := h.model.trimInForce(); c.steps[want.through] != "" {
+// checkTrim compares a file's trim with the user's. A log has only the steps so far, and a written script takes no new ones, so
+// either may lack the trim's step.
+func (h *historyTrial) checkTrim(name string, c *runContent, mayLackStep bool) {
+	if want := h.model.trimInForce(); c.steps[want.through] != "" || !mayLackStep {
 		h.judge(lawTrim, describeIfOther(name, []pathTrim{c.trim}, "the user's", []pathTrim{want}))
 	}
 }
@@ -100,7 +102,7 @@ func (h *historyTrial) checkLog() {
 	}
 	h.judge(lawLog, h.model.findLoss(content, true))
 	h.judge(lawLog, h.model.findRevival(content))
-	h.checkTrim("the log", content)
+	h.checkTrim("the log", content, true)
 }
 
 // resume quits or is killed, and then does what open --last does. A student opens the lesson again.

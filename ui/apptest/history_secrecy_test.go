@@ -37,6 +37,13 @@ func (s shownSoFar) addAll(steps stepFates) {
 	}
 }
 
+// addUncut is addAll for a key that plays only what a replay has.
+func (s shownSoFar) addUncut(steps stepFates) {
+	for path, fate := range steps {
+		s.steps[path] = s.steps[path] || fate != cutStep
+	}
+}
+
 func (s shownSoFar) addVisits(visits []*rundoc.Visit) {
 	for _, v := range visits {
 		s.steps[pathOf(v.At)] = true

@@ -334,7 +334,7 @@ func (h *historyTrial) change(m historyMove) {
 // goToEnd presses the key that may play all of the script.
 func (h *historyTrial) goToEnd() {
 	if !h.isLesson() {
-		h.shown.addAll(h.model.fates)
+		h.shown.addUncut(h.model.fates)
 	}
 	h.key("G")
 }

@@ -233,7 +233,7 @@ func TestViewerDoesNotFollowTheAuthorToTheSavedPosition(t *testing.T) {
 	expectJump("cast", false)
 	expectJump("html", false)
 	expectJump("txt", true)
-	if page, err := clip.ForPage(entryOf(t, lecture, readFile(t, lecture)).Script); err != nil || strings.Count(page.Print(), "\nback ") != 1 {
+	if page, err := clip.ForPage(entryOf(t, lecture, readFile(t, lecture)).Script); err != nil || page.CutOff() || strings.Count(page.Print(), "\nback ") != 1 {
 		t.Errorf("got this script for the site's page, want a complete one without the final jump:\n%s", page.Print())
 	}
 

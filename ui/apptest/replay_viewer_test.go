@@ -568,3 +568,40 @@ func TestEndKeySkipsNoViewerIntoAnUndoneEnding(t *testing.T) {
 		t.Errorf("got\n%s\nwant no undone step", p.screenText())
 	}
 }
+
+func TestLookingAtTheRecordingOfAScenarioLeavesNoCopy(t *testing.T) {
+	useTempDataFolder(t)
+	scenario := openPresetWith(t, 80, 24, "promise-lost", Options{NoRecord: true}).press("G")
+	recording, err := scenario.session().Journal.Snapshot()
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	if files := start(t, 80, 24, Options{Open: recording}).press("right", "G", "g").quitAndCountFiles(); files != 0 {
+		t.Errorf("looking has left %d files, want none", files)
+	}
+}
+
+func TestViewerPlaysTheKeptStepsAfterAnUndoHasDiscardedTheTrim(t *testing.T) {
+	a := newAuthor(t, "multi-paxos")
+	a.stepTo(3).toggle("S3")
+	crash := a.stepTo(8).toggle("S2")
+	a.stepTo(20).Journal.SetTrim(12, 15)
+
+	p := view(t, a.text(), Options{}).press("G", "backspace").expect("Undone", "The trim is discarded")
+	p.press("home", "home").expectAtStep(0).press("G").expectAtStep(crash - 1)
+}
+
+// A student's file that has lost its last lines must not be graded as a wrong solution.
+func TestSavedCopyShowsWhenItIsTruncated(t *testing.T) {
+	useTempDataFolder(t)
+	t.Chdir(t.TempDir())
+	openPresetWith(t, 80, 24, "basic-paxos", Options{}).press("right", "right", "r", "ctrl+u").typeText("ann").press("enter")
+
+	whole := readFile(t, "ann.synod")
+	for text, want := range map[string]bool{whole: false, whole[:strings.LastIndex(whole, "\ndeliver ")+1]: true} {
+		if got := entryOf(t, "ann", text).Script.CutOff(); got != want {
+			t.Errorf("CutOff = %t, want %t for\n%s", got, want, text)
+		}
+	}
+}

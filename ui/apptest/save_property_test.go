@@ -293,18 +293,18 @@ func describeRun(s *session.Session) (texts, names map[string]string) {
 	return texts, names
 }
 
-// listTextAt returns the titles, paragraphs and questions of all visits to a point.
+// listTextAt returns the titles, the paragraphs and the questions of all visits to a point, each in their order.
 func listTextAt(d *rundoc.Doc, p *timeline.Point) (texts []string) {
+	byKind := map[script.EntryKind][]string{}
 	for _, v := range d.Visits() {
 		for _, e := range v.Text() {
-			if v.At == p && slices.Contains([]script.EntryKind{script.Chapter, script.Narrate, script.Ask}, e.Kind) {
-				texts = append(texts, strings.Split(e.Text, "\n")...)
-				texts = append(texts, prose.FormatEach(e.Answers, func(a script.Answer) string { return fmt.Sprint(a.Text, a.Right) })...)
+			if v.At == p {
+				answers := prose.FormatEach(e.Answers, func(a script.Answer) string { return fmt.Sprint(a.Text, a.Right) })
+				byKind[e.Kind] = slices.Concat(byKind[e.Kind], strings.Split(e.Text, "\n"), answers)
 			}
 		}
 	}
-	slices.Sort(texts)
-	return texts
+	return slices.Concat(byKind[script.Chapter], byKind[script.Narrate], byKind[script.Ask])
 }
 
 func openSavedFile(t *testing.T, path string) *program {

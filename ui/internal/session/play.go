@@ -63,6 +63,12 @@ func (s *Session) GoToStop(t *rundoc.Tour, i int) action.Result {
 	return s.arrive(func() { s.History.GoToStop(t, i) })
 }
 
+// isOnlyWatching reports whether following the script leaves nothing to record, because the user has that run already.
+func (s *Session) isOnlyWatching() bool {
+	doc := s.History.Doc()
+	return s.Replay || (doc.IsRecording() && !doc.HasTask() && !s.Inputs.IsPresented)
+}
+
 // arrive moves the cursor with a method of the history. Where that reveals more of the script, the result reports the first of
 // these that applies: a problem in the script, an input that is given up, the script's end, an upcoming jump, and a violated
 // invariant.
@@ -72,7 +78,7 @@ func (s *Session) arrive(move func()) action.Result {
 	move()
 
 	isNew := s.furthest != before
-	if (isNew || s.Inputs.IsPresented) && !s.Replay { // merely watching a replay creates no new file
+	if (isNew || s.Inputs.IsPresented) && !s.isOnlyWatching() {
 		s.Journal.ensureFileForProgress()
 	}
 	s.refresh()

@@ -39,11 +39,9 @@ func (d *Doc) Copy(made script.Head, includes func(*Visit) bool, at Position) Co
 	trim := d.Trim().Within(w.Has)
 	w.endAt(d.onTrimmedLine(trim, at))
 
-	s := &script.Script{File: d.source.File, Head: withTrim(d.recordingHead(made), trim), Entries: w.entries}
+	s := &script.Script{File: d.source.File, Head: withTrim(d.recordingHead(made), trim), Entries: append(w.entries, script.End())}
 	s.Head.Config.Heard = w.unsaid
-	if s.CutOff() {
-		s.Entries = append(s.Entries, script.End())
-	}
+	s.Head.PromiseEnd()
 	return Copy{s, w.Names}
 }
 
