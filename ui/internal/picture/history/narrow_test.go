@@ -44,3 +44,25 @@ call c1 put k x via dev1
 		}
 	}
 }
+
+func TestEndingShowsTheReadThatItsVerdictJudges(t *testing.T) {
+	line := playScript(t, `synod: 1
+protocol: quorum
+---
+call c1 put lunch bun via dev1
+until flight() == 0
+call c2 get lunch via dev3
+until flight() == 0
+call c2 put lunch cod via dev2
+`)
+	for w := 30; w <= 80; w++ {
+		for _, isEnding := range []bool{true, false} {
+			picture := drawIn(View{At: last(line), Compared: last(line).Parent, Independent: isEnding, Name: "operations"}, w, 16)
+			hasRead, hasVerdict := strings.Contains(picture, "c2 get"), strings.Contains(picture, "The get")
+			if !hasRead && (hasVerdict || isEnding) {
+				t.Errorf("%d columns lack the get, in an ending = %v:\n%s", w, isEnding, picture)
+				return
+			}
+		}
+	}
+}
