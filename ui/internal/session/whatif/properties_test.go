@@ -276,8 +276,11 @@ func TestNamedFaultsAloneReproduceTheOutcome(t *testing.T) {
 		}
 		if c := alone.Inquiry.CompareWithoutFaults(); c != nil {
 			named++
-			playTo(alone, alone.Timeline.Cursor().Step+200) // this comparison may stop before the outcome
-			findings := slices.Concat(c.Findings, recap.Summarize(alone.Timeline.Line(), "").Findings)
+			none := begin()
+			none.Sim.Clients = false
+			last := alone.Timeline.Cursor().Step + 200 // this comparison may stop before the outcome
+			with, without := recap.Summarize(playTo(alone, last).Line(), ""), recap.Summarize(playTo(none, last).Line(), "")
+			findings := slices.Concat(c.Findings, recap.SubtractFindings(with.Findings, without.Findings))
 			if !slices.ContainsFunc(findings, all.Findings[0].Is) {
 				t.Errorf("got %q, want the outcome of %q", c.Headline, all.Headline)
 			}

@@ -362,6 +362,8 @@ func TestVerdictsOfWhatIfsWithSeveralFaults(t *testing.T) {
 func TestWhatIfIsPlayedThroughItsElection(t *testing.T) {
 	s := openScenario(t, "etcd-leader-loss", "10")
 	do(t, s, "crash S2")
+	wantVerdict(t, s, recap.Failed, "Without your crash, fig is lost; with it, fig is committed.", "had fig in its log")
+
 	const want = "without your crash: no result, fig is lost; with it: no result, fig is committed."
 	if got := readPage(s.Inquiry.CompareWithoutFaults()); !strings.Contains(got, want) {
 		t.Errorf("got %q, want %q", got, want)

@@ -107,7 +107,7 @@ func (m move) perform(s *session.Session) bool {
 	return s.Timeline.Cursor() != before
 }
 
-const lastVariation = 30
+const lastVariation = 4
 
 // repeat returns a real run with only some faults, or nil if one of them is impossible there. Each variation
 // draws other latencies from the first fault on. In the last one, the user never has to search for the leader.

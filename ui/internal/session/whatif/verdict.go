@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/declare/progress"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/narrate/outlook"
 	"synod/ui/internal/narrate/recap"
@@ -121,6 +122,12 @@ func (p *runPair) wordHeadline(words wording) string {
 		add("Also, ", worded[1].Clause)
 	}
 
+	if r := p.findSilentLoss(); r != nil {
+		without, with := r.baseline.write, r.changed.write
+		add(narrate.Capitalize(words.baselineHeading), ", ", without.Value, " ", without.Predicate, "; ",
+			words.changedHeading, ", ", with.Value, " ", with.Predicate)
+	}
+
 	choice, instead := recap.DescribeChosen(p.with.Chosen), ""
 	if p.with.Chosen != nil && len(p.without.Chosen) == 1 {
 		instead = " instead of " + p.without.Chosen[0]
@@ -175,6 +182,10 @@ func (p *runPair) explain() string {
 		why = narrate.WithDisplayNamesIn(w, defeated.changed.write.Why)
 	}
 
+	if r := p.findSilentLoss(); r != nil && !strings.Contains(why, r.changed.write.Why) {
+		why = recap.JoinSentences(why, narrate.WithDisplayNamesIn(w, r.changed.write.Why))
+	}
+
 	switch {
 	case p.caused != nil && p.caused[0].Kind() == recap.Blocked:
 		report := outlook.Of(w)
@@ -196,6 +207,16 @@ func (p *runPair) findDefeated() *requestResults {
 	return p.firstRequest(func(r requestResults) bool {
 		value := r.baseline.write.Value
 		return slices.Contains(p.without.Chosen, value) && !slices.Contains(p.with.Chosen, value)
+	})
+}
+
+// findSilentLoss returns a client's write that has failed in both runs, and whose value only one of them keeps, or nil. No finding
+// tells the runs apart there.
+func (p *runPair) findSilentLoss() *requestResults {
+	return p.firstRequest(func(r requestResults) bool {
+		fates := []progress.WriteStatus{r.baseline.write.Status, r.changed.write.Status}
+		isLostOnce := slices.Contains(fates, progress.Lost) && slices.Contains(fates, progress.Kept)
+		return isLostOnce && r.baseline.op.Outcome != engine.OK && r.isFinished() && !r.endsDifferently() && !p.hasOtherChoice()
 	})
 }
 
