@@ -66,6 +66,6 @@ func TestTallerStartScreenNeverShowsLess(t *testing.T) {
 
 func TestClosingBringsBackNoOldMessage(t *testing.T) {
 	p := openFile(t, 80, 24, "testdata/kafka-crash.synod", Options{NoRecord: true, Replay: true})
-	p.pressAndWait("G").expect("The recording ends here.", "ack at offset 1", "messages in flight").expectNot("LeaderAndIsr", "to R1")
+	p.pressAndWait("G").expect("The recording ends here.", "ack at offset 3", "messages in flight").expectNot("LeaderAndIsr", "to R1")
 	p.resize(200, 60).expect("The recording ends here.").expectNot("LeaderAndIsr")
 }

@@ -265,9 +265,14 @@ func TestEndingsOfRaftShowTheServers(t *testing.T) {
 	}
 }
 
+func TestEndingsOfALogMarkNoDifferenceAndNoDefaultRule(t *testing.T) {
+	lecture := recordTwoEndings(t, "kafka", "call c1 append tea via R1", 12, [2][]string{{"crash R1"}, {"crash R2"}})
+	openFile(t, 80, 24, lecture, Options{}).press("end").expect("━ ending 2 ━", "R2 ✗ down").expectNot("≠", "rule off")
+}
+
 func TestReplayClosesOnBothEndings(t *testing.T) {
 	lecture := recordTwoEndings(t, "paxos", "call P1 propose papaya", 20, [2][]string{{"crash A1"}, {"crash A2; crash A3"}})
-	want := []string{"━ ending 1 ━", "━ ending 2 ━", "★ papaya is chosen.", "Nothing is chosen", "ballot 1.P1"}
+	want := []string{"━ ending 1 ━", "━ ending 2 ━", "★ papaya is chosen.", "Nothing is chosen", "Cause: A2 and A3 crashed.", "Only A1 is up", "ballot 1.P1"}
 
 	p := openFile(t, 80, 24, lecture, Options{}).press("end").expect(want...).expect(textOfClosing)
 	p.press("esc").expectNot(want[0]).press("right").expect(want...)

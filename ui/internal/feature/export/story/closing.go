@@ -110,7 +110,7 @@ func Close(session *session.Session) *Closing {
 	isNoteLong := textwidth.Cells(note) > maxRepeatedNote
 	switch both, isPair := pace.NewSchedule(tour).TwoEndings(); {
 	case hasOthers && isPair:
-		return closeOnBoth(session, begin, both)
+		return closeOnBoth(session, begin, both, recording)
 	case !hasOthers && (isNoteLong || (!hasFaults && !hasResult(session, end))):
 		return nil
 	}

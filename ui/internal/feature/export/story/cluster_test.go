@@ -90,7 +90,10 @@ func TestClosingOfALogSaysWhatCameOfAFault(t *testing.T) {
 		{"raft", "partition OLD; 25s", "S4 took over. c1's append(soup) failed, but succeeded when retried."},
 		{"raft", raftWrite, "c1's append(plum9) got no result, and plum9 is lost."},
 		{"raft", raftWrite + "; heal; 15s", "The new leader S4 did not have plum9, and committed another entry at index 6. S4 took over."},
-		{"raft", "partition S2; 30s; heal; 30s", "S4 took over."},
+		{"raft", "partition S2; 30s; heal; 30s", "S4 took over. S2 came back with a higher term, so S1 stepped down."},
+		{"multi-paxos", "partition S2; 30s; heal; 30s", "S2 came back with a higher ballot, so S1 stepped down."},
+		{"raft", "partition OLD; 25s", "The former leader S1 has not stepped down."},
+		{"multi-paxos", "partition OLD; 25s", "The former leader S1 has not stepped down."},
 		{"raft pre-vote=true", "partition S2; 30s; heal; 30s", "✓ No request failed."},
 		{"multi-paxos", "crash OLD; 30s", "S2 took over. Cause: S1 crashed. No request failed."},
 		{"multi-paxos", "partition OLD; 25s", "The leader S2 reaches a majority (S2, S3)"},
@@ -208,6 +211,12 @@ func TestClosingDoesNotMislead(t *testing.T) {
 		},
 		"an error is an answer": {
 			"quorum", 3, "clients off; partition dev1 c1; call c1 put k oak via dev1; 15s; heal", "c1's put(k, oak) got no result", "no answer",
+		},
+		"a read of an unacknowledged write": {
+			"quorum w=3 r=1", 3, "clients off; crash dev3; call c1 put k oak via dev1; 15s; call c2 get k via dev1; 8s", "A later read returned oak.", "✓",
+		},
+		"a read that misses an unacknowledged write": {
+			"quorum r=1", 3, "clients off; partition dev1 c1; call c1 put k oak via dev1; 15s; call c2 get k via dev2; 15s", "got no result", "later read",
 		},
 		"a reader that crashes": {
 			"quorum", 3, "clients off; call c2 get k via dev1; 1s; crash c2; 15s",

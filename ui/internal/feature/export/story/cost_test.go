@@ -47,6 +47,10 @@ func TestClosingGrowsNoFasterThanItsReplay(t *testing.T) {
 	shortReplay, shortClosing := measure(10 * time.Minute)
 	longReplay, longClosing := measure(20 * time.Minute)
 
+	const maxAllocations = 400_000 // most are for the comparison, whose length is bounded
+	if shortClosing > maxAllocations {
+		t.Errorf("allocations of the closing = %v, want at most %d", shortClosing, maxAllocations)
+	}
 	if closing, replaying := longClosing-shortClosing, longReplay-shortReplay; closing > replaying {
 		t.Errorf("ten more minutes add %v allocations to the closing, want at most the %v that they add to the replay", closing, replaying)
 	}

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -59,6 +60,7 @@ func TestPageNamesEachEnding(t *testing.T) {
 
 		outcomes := []string{"Ending 1: ★ pear is chosen", "Ending 2: Nothing is chosen", "Ending 3: fig is chosen"}
 		expectInOrder(t, "the headline", page.Cards[0].Text, outcomes...)
+		expectInOrder(t, "the reasons", fmt.Sprint(page.Cards[0].Outcomes), "Ending 2: ", "A1 and A2 crashed", "Only A3 is up", "Ending 3: ", "P1 crashed")
 		expectInOrder(t, "the list", formatLines(page), outcomes...)
 	}
 }
@@ -90,7 +92,7 @@ func TestTrimmedRunTellsEarlierFaultsAndCountsOnlyItsOwnSteps(t *testing.T) {
 		expectInOrder(t, what, text, "Before this: the author crashed B and C, and restarted B and C.", "From here on, the author crashed C")
 	}
 	for what, text := range map[string]string{"animation": closing, "page": readCard(page.Cards[0]), "link": readCard(linked.Cards[0])} {
-		if strings.Contains(text, outage) || !strings.Contains(text, "No request has failed since step") {
+		if strings.Contains(text, outage) || !strings.Contains(text, fmt.Sprintf("No request failed in steps %d to ", begin)) {
 			t.Errorf("the %s closes on %q, want no outage and no failure", what, text)
 		}
 	}

@@ -175,7 +175,16 @@ func (o *oracle) isHarmed(end *timeline.Point) bool {
 			return op.Outcome == engine.Failed || op.Outcome == engine.Unknown
 		})
 	}
-	return recap.Summarize(end.Line(), delay.After(end)).Has(worst.Kind)
+
+	switch other := newOracleAt(o.session, o.closing, end); worst.Kind {
+	case recap.FalseLock, recap.LostWrite, recap.Duplicate:
+		return other.isTrue(o.closing.Statements[0].Sentence())
+	case recap.Outage:
+		return other.measureOutages() > 0
+	case recap.Takeover:
+		return other.countTakeovers() > 0
+	}
+	return recap.Summarize(end.Line(), delay.After(end)).Has(worst.Kind) // the laws in package whatif check these findings
 }
 
 // isCause reports whether the run is unharmed without faults, and harmed with only those that the clauses name.

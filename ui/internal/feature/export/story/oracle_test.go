@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"synod/engine"
+	"synod/engine/declare/checkplan"
 	"synod/engine/declare/progress"
 	"synod/engine/script"
 	"synod/engine/timeline"
@@ -39,7 +40,10 @@ type oracle struct {
 }
 
 func newOracle(s *session.Session, closing *Closing) *oracle {
-	end := s.Timeline.Cursor()
+	return newOracleAt(s, closing, s.Timeline.Cursor())
+}
+
+func newOracleAt(s *session.Session, closing *Closing, end *timeline.Point) *oracle {
 	o := &oracle{session: s, end: end, w: end.State(), closing: closing, everLogged: map[string]bool{}}
 	for _, p := range end.Line() {
 		if p.Parent != nil && o.isFault(p) {
@@ -249,8 +253,11 @@ func hasBlockage(w *engine.World) bool {
 
 func lacksQuorum(w *engine.World) bool { return outlook.Of(w).LacksQuorum || outlook.IsBlocked(w) }
 
-// hasOutage checks the length of the outages that are over, for which it judges every state.
-func (o *oracle) hasOutage(m []string) bool {
+// hasOutage checks the length of the outages that are over.
+func (o *oracle) hasOutage(m []string) bool { return number(m[1]) == o.measureOutages() }
+
+// measureOutages returns the seconds of the outages that are over, for which it judges every state.
+func (o *oracle) measureOutages() int {
 	var length, current time.Duration
 	for _, p := range o.end.Line()[1:] {
 		if lacksQuorum(p.Parent.State()) {
@@ -260,7 +267,7 @@ func (o *oracle) hasOutage(m []string) bool {
 			length, current = length+current, 0
 		}
 	}
-	return number(m[1]) == int(length/time.Second)
+	return int(length / time.Second)
 }
 
 // listHolders returns the clients whose cards say that they hold a lock.
@@ -363,6 +370,12 @@ func requestClaims() []claim {
 		{requests + ` (?:(?:is|are) still waiting|ha(?:s|ve) not succeeded yet)(?:, (.+))?\.`, func(o *oracle, m []string) bool {
 			open := o.listOps(m[1], engine.Pending)
 			return len(open) == 1 && len(o.w.History().AllPending()) > number(m[2]) && (m[3] == "" || o.hasSequel(open[0], m[3]))
+		}},
+		{`A later read returned (\w+)\.`, func(o *oracle, m []string) bool {
+			write := o.closing.Statements[0].Findings[0].Request[0]
+			return findWrittenValue(write) == m[1] && slices.ContainsFunc(o.listOps("", engine.OK), func(op *engine.Op) bool {
+				return op.Name == "get" && op.Args[0] == write.Args[0] && write.HappensBefore(op) && slices.Contains(strings.Fields(op.Value), m[1])
+			})
 		}},
 		{request + ` returned ([^:]+?)(?:: .+|, which is stale)?\.`, func(o *oracle, m []string) bool {
 			return slices.ContainsFunc(o.listOps(m[1], engine.OK), func(op *engine.Op) bool { return areSame(strings.Fields(op.Value), splitList(m[2])) })
@@ -494,6 +507,15 @@ func clusterClaims() []claim {
 			return isCapacityOf(o.w, m[0]) && !slices.ContainsFunc(splitList(m[1]), func(name string) bool { return len(name) < 5 && !slices.Contains(o.listUp(), name) })
 		}},
 		{`(\w+) took over\.`, func(o *oracle, m []string) bool { return o.isLeader(m[1]) && o.countTakeovers() == 1 }},
+		{`The former [\w ]+? (\w+) has not stepped down\.`, func(o *oracle, m []string) bool {
+			return o.hasLed(m[1]) && !o.isLeader(m[1]) && o.holds(`"`+m[1]+`" in leaders()`)
+		}},
+		{`(\w+) came back with a higher (?:term|ballot|epoch), so (\w+) stepped down\.`, func(o *oracle, m []string) bool {
+			hasFallen := func(p *timeline.Point) bool { return !outlook.ClaimsLeadership(p.State(), engine.NodeID(m[2])) }
+			split := o.faults[0]
+			wasAway := split.State().Cut(engine.HostID(m[1]), engine.HostID(m[2]))
+			return len(o.faults) == 1 && wasAway && !hasFallen(split) && slices.ContainsFunc(o.end.Line()[split.Step:], hasFallen)
+		}},
 		{`The [\w ]+ changed ` + times + `\.`, func(o *oracle, m []string) bool { return o.countTakeovers() == number(m[1]) }},
 		{`The picture is the history(?: of the key (\w+))?(?: up to step (\d+))?\.`, func(o *oracle, m []string) bool {
 			p := o.closing.Picture
@@ -614,18 +636,22 @@ func (o *oracle) check(t *testing.T) {
 	}
 
 	isRed := c.Ink == canvas.Danger
-	isFull := len(c.Statements) == maxStatements
+	isFull := len(c.Statements) >= maxStatements
+	isHarm := func(i int) bool {
+		return checkplan.IsHarm(o.w.System(), &o.w.System().Properties()[i]) && outlook.FindRecovery(o.end, i).Text == ""
+	}
 	isLost := func(value string) bool {
 		return o.isChosen(value) && !strings.Contains(whole, value) && !strings.Contains(whole, " more were")
 	}
 	for omission, isOmitted := range map[string]bool{
-		"a violation":       violations != nil && !isFull && !slices.ContainsFunc(c.Statements, func(st recap.Statement) bool { return st.Findings[0].IsViolation() }),
-		"a blocked request": c.Ink == canvas.Good && (hasBlockage(o.w) || !o.finishesOpenRequests()),
-		"a stuck request":   strings.Contains(c.Headline, "took over") && !o.finishesOpenRequests(),
-		"a blockage":        !isRed && hasBlockage(o.w) && !strings.Contains(c.Headline, "is blocked"),
-		"a failure":         !isFull && len(o.listFailures()) > 0 && !regexp.MustCompile(`(\)|requests?|at \w+) (failed|got no result|ha\w+ not succeeded|succeeded only)`).MatchString(whole),
-		"a lost entry":      hasClients(o.w.System()) && slices.ContainsFunc(o.listDiscardedValues(), isLost),
-		"a second holder":   violations == nil && o.hasSecondHolder() && !strings.Contains(c.Headline, "wrongly"),
+		"a violation":        violations != nil && !slices.ContainsFunc(c.Statements, func(st recap.Statement) bool { return st.Findings[0].IsViolation() }),
+		"the colour of harm": !isRed && slices.ContainsFunc(violations, isHarm),
+		"a blocked request":  c.Ink == canvas.Good && (hasBlockage(o.w) || !o.finishesOpenRequests()),
+		"a stuck request":    strings.Contains(c.Headline, "took over") && !o.finishesOpenRequests(),
+		"a blockage":         !isRed && hasBlockage(o.w) && !strings.Contains(c.Headline, "is blocked"),
+		"a failure":          !isFull && len(o.listFailures()) > 0 && !regexp.MustCompile(`(\)|requests?|at \w+) (failed|got no result|ha\w+ not succeeded|succeeded only)`).MatchString(whole),
+		"a lost entry":       hasClients(o.w.System()) && slices.ContainsFunc(o.listDiscardedValues(), isLost),
+		"a second holder":    violations == nil && o.hasSecondHolder() && !strings.Contains(c.Headline, "wrongly"),
 	} {
 		if isOmitted {
 			t.Errorf("the closing %q at step %d leaves out %s", whole, o.end.Step, omission)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/declare/progress"
 	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/ui/internal/narrate"
@@ -44,7 +45,7 @@ type ending struct {
 	failed     []*engine.Op // see listFailed
 }
 
-// maxStatements is how many kinds of findings a closing words.
+// maxStatements is how many kinds of findings a closing words. It words a violation in any case.
 const maxStatements = 4
 
 // conclude returns the closing of a run that ends at end. It counts only what follows the step begin. recording may be nil.
@@ -60,7 +61,11 @@ func conclude(session *session.Session, begin int, end *timeline.Point, recordin
 	// How long a request has taken means something only beside another run.
 	isDuration := func(f recap.Finding) bool { return f.Kind == recap.Duration }
 	statements := e.summary.DescribeFindings(slices.DeleteFunc(slices.Clone(e.summary.Findings), isDuration))
-	e.Statements = statements[:min(len(statements), maxStatements)]
+	for i, st := range statements {
+		if i < maxStatements || st.Findings[0].IsViolation() {
+			e.Statements = append(e.Statements, st)
+		}
+	}
 	if e.Statements == nil {
 		e.closeOnResult()
 	} else {
@@ -118,7 +123,7 @@ func (e *ending) closeOnResult() {
 	if e.Ink == canvas.Good && e.recording.ChangesNoAnswer() {
 		e.addReasons("The " + prose.Plural(len(e.faults), e.nameFirstFault(), "faults") + recap.DescribeNoChange(e.summary.Chosen) + ".")
 	}
-	e.addReasons(e.describeOtherChoice(), e.describeCapacity())
+	e.addReasons(e.describeOtherChoice(), e.describeFormerLeader(), e.describeCapacity())
 }
 
 // closeOnFindings closes on the worst finding, and gives the others as reasons.
@@ -141,11 +146,13 @@ func (e *ending) closeOnFindings() {
 	}
 
 	e.findCause(worst)
+	e.addReasons(e.describeLaterRead(first))
 	if why := e.summary.Explain(first); !e.isExplainedByPicture() {
 		e.addReasons(e.removeEcho(why))
 	}
 	e.addReasons(e.describeOtherChoice())
 	e.addReasons(prose.FormatEach(e.Statements[1:], recap.Statement.Sentence)...)
+	e.addReasons(e.describeFormerLeader())
 
 	if e.Ink == canvas.Danger || first.Kind == recap.Blocked {
 		return
@@ -158,6 +165,7 @@ func (e *ending) closeOnFindings() {
 
 // describeResult returns a sentence on what the run has achieved.
 func (e *ending) describeResult() string {
+	inTrim := " in steps " + narrate.FormatCount(e.begin) + " to " + narrate.FormatCount(e.end.Step) + "."
 	switch history := e.w.History(); {
 	case e.summary.Chosen != nil:
 		return recap.DescribeChosen(e.summary.Chosen) + "."
@@ -168,15 +176,30 @@ func (e *ending) describeResult() string {
 	case history.Len() == 0:
 		return "No request has been made."
 	case e.summary.Succeeded == 0 && e.begin > 0:
-		return "No request has ended since step " + narrate.FormatCount(e.begin) + "."
+		return "No request ended" + inTrim
 	case e.summary.Succeeded == 0:
 		return "No request has ended yet."
 	case e.failed == nil && e.begin > 0:
-		return "No request has failed since step " + narrate.FormatCount(e.begin) + "."
+		return "No request failed" + inTrim
 	case e.failed == nil:
 		return "No request failed."
 	}
 	return prose.Count(e.summary.Succeeded, "request", "requests") + " succeeded."
+}
+
+// describeLaterRead returns a sentence if a finding is about the only request that has failed, and a read in the picture has
+// returned its value. Otherwise it returns "".
+func (e *ending) describeLaterRead(f recap.Finding) string {
+	if f.Kind != recap.Failed || f.Write.Status != progress.Kept || len(e.failed) != 1 || e.Picture == nil {
+		return ""
+	}
+
+	for _, read := range e.Picture.At.State().History().Ops() {
+		if e.isReadAfter(read, f.Request[0]) && slices.Contains(strings.Fields(read.Value), f.Write.Value) {
+			return "A later read returned " + f.Write.Value + "."
+		}
+	}
+	return ""
 }
 
 // isExplainedByPicture reports whether the history has an argument for the harm that it shows.

@@ -65,15 +65,19 @@ func (st *story) newOverview(last *visit) cards.Card {
 	c := st.newEndingCard(last, "")
 	c.Kind, c.At, c.Title, c.Text = cardpage.Overview, st.page.ID+"@", "", titleEnding+": "+c.Text
 
-	// The faults and the reasons of one ending would pass for those of all.
+	// Without its name, the faults and the reasons of one ending would pass for those of all.
 	var headlines []string
+	var remarks []cards.Remark
 	for _, end := range st.tour.Endings {
 		if i := slices.IndexFunc(st.visits, func(v *visit) bool { return v.point == end && v.outcome != nil }); i >= 0 {
 			headlines = append(headlines, labelEnding(st.tour, end, st.visits[i].outcome.Headline))
+			if text := st.visits[i].outcome.Text(); text != "" {
+				remarks = append(remarks, cards.Remark{Text: labelEnding(st.tour, end, text)})
+			}
 		}
 	}
 	if len(headlines) > 1 {
-		c.Text, c.Outcomes = joinSentences(headlines...), nil
+		c.Text, c.Outcomes = joinSentences(headlines...), remarks
 	}
 	return c
 }

@@ -158,11 +158,16 @@ func (e *ending) findResponse(op *engine.Op) *timeline.Point {
 // findReadAfter returns the first successful read of op's key that follows op, or nil.
 func (e *ending) findReadAfter(op *engine.Op) *engine.Op {
 	for _, read := range e.w.History().Ops() {
-		if read.Outcome == engine.OK && op.HappensBefore(read) && keyOf(read) == keyOf(op) && e.isRead(read) {
+		if e.isReadAfter(read, op) {
 			return read
 		}
 	}
 	return nil
+}
+
+// isReadAfter reports whether read is a successful read of op's key that follows op.
+func (e *ending) isReadAfter(read, op *engine.Op) bool {
+	return read.Outcome == engine.OK && op.HappensBefore(read) && keyOf(read) == keyOf(op) && e.isRead(read)
 }
 
 // keyOf returns the key of a request to a store, which is its first argument, or "".

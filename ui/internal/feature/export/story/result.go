@@ -42,12 +42,18 @@ func (e *ending) lookBack() {
 }
 
 // isOutdated reports whether the picture of an earlier state would contradict the text. It may have a partition that has
-// healed since, or a client that waits for the one request that the text names as failed.
+// healed since, or a client that waits for the one request that the text names as failed. Or it may precede a request whose
+// call or value the text names.
 func (e *ending) isOutdated(earlier *engine.World) bool {
 	isNamed := func(op *engine.Op) bool {
 		return len(e.failed) == 1 && recap.IsSameCall(recap.CallOf(op), recap.CallOf(e.failed[0]))
 	}
-	return !slices.Equal(earlier.Cuts(), e.w.Cuts()) || slices.ContainsFunc(earlier.History().AllPending(), isNamed)
+	isAboutLaterRequest := func(st recap.Statement) bool {
+		request := st.Findings[0].Request
+		return request != nil && !hasID(earlier.History().Ops(), request[0].ID)
+	}
+	return !slices.Equal(earlier.Cuts(), e.w.Cuts()) || slices.ContainsFunc(earlier.History().AllPending(), isNamed) ||
+		slices.ContainsFunc(e.Statements, isAboutLaterRequest)
 }
 
 // findResult returns the point at which the result of the faults is decided, or nil. In a log, that is the first decision

@@ -1,6 +1,8 @@
 package story
 
 import (
+	"cmp"
+	"slices"
 	"testing"
 	"time"
 
@@ -47,6 +49,21 @@ func TestEarlierPictureHasNoWaitForTheRequestThatFailed(t *testing.T) {
 	expectText(t, c.Text(), "append(plum) got no result", "waiting")
 	if c.Earlier != nil {
 		t.Errorf("got a picture of step %d, at which the request waits, want the last step", c.Earlier.Step)
+	}
+}
+
+func TestEarlierPictureHasTheRecordThatTheTextNames(t *testing.T) {
+	s := startCluster(t, "kafka", 3)
+	disturb(t, s, "crash OLD; 60s")
+
+	_, c, _ := Animate(replayOf(t, recordingOf(t, s)), false)
+	i := slices.IndexFunc(c.Statements, func(st recap.Statement) bool { return st.Kind() == recap.FewCopies })
+	if i < 0 {
+		t.Fatalf("got the closing %q, want a record with too few copies", c.Headline+c.Text())
+	}
+	record, drawn := c.Statements[i].Findings[0].Write.Value, cmp.Or(c.Earlier, s.Timeline.Cursor())
+	if w := drawn.State(); !slices.Contains(listLoggedWords(w, recap.FindLeader(w)), record) {
+		t.Errorf("got a picture of step %d, want one that has %s", drawn.Step, record)
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"synod/ui/internal/session"
 	"synod/ui/internal/session/pace"
 	"synod/ui/internal/session/rundoc"
+	"synod/ui/internal/session/whatif"
 )
 
 // This file closes a replay that has several endings.
@@ -18,17 +19,28 @@ import (
 type Side struct {
 	Last        string // the ID of its last point, which is valid in any session of the same script
 	Title, Text string
+	Reasons     string // sentences that follow Text if there is room, the most important first
 }
 
 // closeOnBoth returns the closing that sets two endings side by side, as a lecture does. The audience of a replay has no
-// lecturer, so each side also says what has come of it.
-func closeOnBoth(session *session.Session, begin int, both [2]pace.Ending) *Closing {
+// lecturer, so each side also says what has come of it. recording is that of the ending at the cursor, and may be nil.
+func closeOnBoth(session *session.Session, begin int, both [2]pace.Ending, recording *whatif.Recording) *Closing {
 	c := &Closing{}
 	for _, ending := range both {
-		own := conclude(session, begin, ending.Last, nil)
+		var ownRecording *whatif.Recording
+		if ending.Last == session.Timeline.Cursor() {
+			ownRecording = recording
+		}
+
+		own := conclude(session, begin, ending.Last, ownRecording)
 		note := quoteNote(narrate.Clean(strings.ReplaceAll(ending.Note, "\n", " ")))
 		paragraphs := removeEmpty([]string{own.Headline, note, cmp.Or(own.faultLines...)})
-		c.Both = append(c.Both, Side{Last: ending.Last.ID(), Title: ending.Title, Text: strings.Join(paragraphs, "\n")})
+		c.Both = append(c.Both, Side{
+			Last:    ending.Last.ID(),
+			Title:   ending.Title,
+			Text:    strings.Join(paragraphs, "\n"),
+			Reasons: joinSentences(own.reasons...),
+		})
 		c.others = append(c.others, narrate.Capitalize(ending.Title)+": "+joinSentences(paragraphs...))
 	}
 

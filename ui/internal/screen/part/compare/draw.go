@@ -439,10 +439,24 @@ func (c *Comparison) drawRun(f *runview.Frame, i int, kind pictureKind, title, p
 	if kind != networks {
 		return
 	}
-	net, view := c.networkOf(i), f.Run.NetworkView(&v)
+	net, view := c.networkOf(i), c.networkView(f, &v)
 	view.FreshOnly = v.HasRing() && picture.H < minRingHeight && v.Rows == nil && view.Time == nil
 	terminal.Draw(f.Canvas.In(picture), terminal.Layout(f.Canvas, net, *view, picture.W, picture.H))
-	runview.DrawCondition(rule.In(canvas.Rect{X: end, W: title.W - end, H: 1}), net.Status(view))
+
+	status := net.Status
+	if c.endings != nil { // both have the same rules, and the audience has switched none off
+		status = net.StatusForExport
+	}
+	runview.DrawCondition(rule.In(canvas.Rect{X: end, W: title.W - end, H: 1}), status(view))
+}
+
+// networkView returns what the network of a run shows. Two endings differ in nearly everything, so they mark no difference.
+func (c *Comparison) networkView(f *runview.Frame, v *pane.View) *network.View {
+	view := f.Run.NetworkView(v)
+	if c.endings != nil {
+		view.Compared = nil
+	}
+	return view
 }
 
 // fitTitle returns the title of run i. If that is wider than w, the run is named after its settings.

@@ -1,6 +1,8 @@
 package compare
 
 import (
+	"strings"
+
 	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/ui/internal/picture/canvas"
@@ -16,7 +18,11 @@ import (
 type Ending struct {
 	Last        string // the ID of its last point
 	Title, Note string
+	Reasons     string // sentences that follow the note as far as they fit
 }
+
+// text returns the note with all reasons.
+func (e Ending) text() string { return strings.TrimSpace(e.Note + "\n" + e.Reasons) }
 
 // endingPair is the two endings that a comparison shows.
 type endingPair struct {
@@ -54,7 +60,7 @@ func (c *Comparison) EndingSentences() (sentences []string) {
 		return nil
 	}
 	for _, i := range c.leftToRight() {
-		sentences = append(sentences, c.endings.runs[i].Title, c.endings.runs[i].Note)
+		sentences = append(sentences, c.endings.runs[i].Title, c.endings.runs[i].text())
 	}
 	return sentences
 }
@@ -75,6 +81,7 @@ func (c *Comparison) drawEndingNotes(f *runview.Frame, sides [2]canvas.Rect) [2]
 		area := f.Padded(side)
 		w, h := area.Size()
 		lines := fitNote(c.endings.runs[i].Note, w, h/3)
+		lines = append(lines, fitReasons(c.endings.runs[i].Reasons, w, h/3-len(lines))...)
 		for y, line := range lines {
 			area.TextMax(0, y, w, line, canvas.Plain.Bold())
 		}
@@ -109,4 +116,13 @@ func fitNote(note string, w, h int) []string {
 		lines = lines[:h]
 	}
 	return lines
+}
+
+// fitReasons wraps as many whole sentences as fit into w by h cells, which may be none.
+func fitReasons(reasons string, w, h int) []string {
+	fits := func(kept string) bool { return len(textwidth.Wrap(kept, w)) <= h }
+	if kept := prose.FitSentences(reasons, fits); kept != "" && fits(kept) {
+		return textwidth.Wrap(kept, w)
+	}
+	return nil
 }

@@ -34,7 +34,7 @@ func (c *Comparison) Exhibit(f *runview.Frame) *exhibit.Exhibit {
 		panel := c.describeRun(f, i, pictureType)
 		switch {
 		case c.endings != nil:
-			panel.Title, panel.Text = c.endings.runs[i].Title, c.endings.runs[i].Note
+			panel.Title, panel.Text = c.endings.runs[i].Title, c.endings.runs[i].text()
 		case f.IsSummarySlide():
 			panel.Title = f.RunNames[i]
 		default:
@@ -88,5 +88,5 @@ func (c *Comparison) describeRun(f *runview.Frame, i int, kind pictureKind) exhi
 		hidesNothing := !c.inFog && !v.HidesOutcome
 		return exhibit.Panel{At: v.Point, IsGrid: hidesNothing, Draw: func(on *canvas.Canvas) { pane.DrawGrid(on, &v) }}
 	}
-	return exhibit.OfNetwork(v.Point, c.networkOf(i), *f.Run.NetworkView(&v))
+	return exhibit.OfNetwork(v.Point, c.networkOf(i), *c.networkView(f, &v))
 }
