@@ -2,9 +2,11 @@ package tui
 
 import (
 	"encoding/json"
+	"strings"
 
 	"synod/engine/script"
 	"synod/ui/internal/screen/rolescreen"
+	"synod/ui/internal/session"
 	"synod/ui/internal/storage/recfile"
 	"synod/ui/internal/storage/userdata"
 )
@@ -47,17 +49,38 @@ func (a *app) resumeToken() string {
 	return string(token)
 }
 
+// parseResumeToken reads a token. A tab that has stayed open across an upgrade may have one of an earlier release, which
+// is "lesson ID" or "POINT ADDRESS PATH". That has neither the Source nor the Recording.
+func parseResumeToken(token string) (state resumeState) {
+	if json.Unmarshal([]byte(token), &state) == nil {
+		return state
+	}
+	if id, isLesson := strings.CutPrefix(token, "lesson "); isLesson {
+		return resumeState{Lesson: id}
+	}
+
+	point, rest, _ := strings.Cut(token, " ")
+	address, path, _ := strings.Cut(rest, " ")
+	return resumeState{Name: address, Address: address, Path: path, Point: point}
+}
+
+// loadRecording returns the saved run, from its file if the state lacks its text.
+func (s *resumeState) loadRecording() (*script.Script, error) {
+	if s.Recording == "" {
+		return session.ReadRecording(s.Path)
+	}
+	recording, _, err := recfile.Load(s.Name, []byte(s.Recording))
+	return recording, err
+}
+
 // resumeSession implements Model.Resume.
 func (a *app) resumeSession(token string) error {
-	var state resumeState
-	if json.Unmarshal([]byte(token), &state) != nil {
-		return userdata.ErrNone
-	}
+	state := parseResumeToken(token)
 	if state.Lesson != "" {
 		return a.course.Open(state.Lesson)
 	}
 
-	recording, _, err := recfile.Load(state.Name, []byte(state.Recording))
+	recording, err := state.loadRecording()
 	if err != nil {
 		return err
 	}
@@ -84,8 +107,14 @@ func (a *app) resumeSession(token string) error {
 // continueSource opens the script that a saved run has followed, and repeats the run in it. It reports whether it could.
 func (a *app) continueSource(state *resumeState, recording *script.Script) bool {
 	// The address also restores a lecture or a comparison. But the user may have changed its script's settings.
-	isOpen := a.openAddress(state.Address) == nil && a.CurrentRun().Script.Print() == state.Source
-	if !isOpen {
+	isOpen := a.openAddress(state.Address) == nil
+	if isOpen && state.Source == "" { // the token is of an earlier release
+		if source := session.SourceOf(recording, a.CurrentRun().Script, state.Name, a.env.Protocols); source != nil {
+			state.Source = source.Print()
+		}
+	}
+
+	if !isOpen || a.CurrentRun().Script.Print() != state.Source {
 		source, err := script.Parse(state.Name, []byte(state.Source))
 		if err != nil || a.OpenScript(source, state.Name, "") != nil {
 			return false

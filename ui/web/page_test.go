@@ -1,6 +1,7 @@
 package web
 
 import (
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strconv"
@@ -8,6 +9,7 @@ import (
 	"testing"
 
 	tea "charm.land/bubbletea/v2"
+	"github.com/adrg/xdg"
 
 	"synod/internal/testenv"
 	"synod/presets"
@@ -158,5 +160,31 @@ func TestOpenedFileReportsADamagedComment(t *testing.T) {
 	}
 	if want := "old.synod:7"; !strings.Contains(text.String(), want) {
 		t.Errorf("got %q, want a warning about %s", text.String(), want)
+	}
+}
+
+// A tab that stays open across an upgrade is reloaded with the trace of the earlier release.
+func TestResumeReadsTracesOfEarlierReleases(t *testing.T) {
+	t.Cleanup(xdg.Reload)
+	t.Setenv("XDG_DATA_HOME", t.TempDir())
+	xdg.Reload()
+
+	const folder = "../../presets/testdata/recordings/2027-01-05/"
+	type state struct{ Lesson, Address, Point string }
+	for trace, want := range map[string]state{
+		"lesson L3": {Lesson: "L3"},
+		"a2 first-steps " + folder + "20270105-115535.292-first-steps.synod": {Address: "first-steps", Point: "a2"},
+		"a5 kafka " + folder + "kafka-crash-note-killed-automatic-log.synod": {Point: "a5"},
+	} {
+		page, err := NewPage(tui.Options{Shell: &tui.Shell{}}, func(Frame) {})
+		if err != nil {
+			t.Fatal(err)
+		}
+		page.Send(tea.WindowSizeMsg{Width: 110, Height: 32})
+
+		var got state
+		if !page.Resume(trace) || json.Unmarshal([]byte(page.Trace()), &got) != nil || got != want {
+			t.Errorf("%s: resumed at %+v, want %+v", trace, got, want)
+		}
 	}
 }
