@@ -352,12 +352,19 @@ func (r *Reader) Take(c engine.Choice) string {
 func (r *Reader) ShowCardIfSolved() {
 	if r.Run.Lesson.IsJustSolved() {
 		r.showCard(len(r.Run.Lesson.Cards()))
-		for i, c := range r.Cards() {
-			if c.Kind == SolvedCard {
-				r.showCard(i)
-			}
+		r.ShowSolvedCard()
+	}
+}
+
+// ShowSolvedCard shows the scene's SolvedCard, and reports whether it has one.
+func (r *Reader) ShowSolvedCard() (isSolved bool) {
+	for i, c := range r.Cards() {
+		if c.Kind == SolvedCard {
+			r.showCard(i)
+			isSolved = true
 		}
 	}
+	return isSolved
 }
 
 // CardIndex returns the index of the current card in Cards.

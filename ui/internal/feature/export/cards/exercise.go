@@ -48,11 +48,10 @@ func Begin(lesson, file, program string, rest func()) (*Exercise, error) {
 	if err != nil {
 		return nil, err
 	}
-	x := &Exercise{painter: painter{r: r}}
-	if !x.isSolved() {
+	if !r.ShowSolvedCard() { // the page has the later cards itself
 		r.GoTo(session.AtEnd)
 	}
-	return x, nil
+	return &Exercise{painter: painter{r: r}}, nil
 }
 
 func (x *Exercise) isSolved() bool {

@@ -1,6 +1,7 @@
 package cards
 
 import (
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 
 	"synod/internal/testenv"
 	"synod/presets"
+	"synod/ui/internal/storage/userdata"
 )
 
 // takeChoice takes the choice that contains text, runs the coach, and returns the new card.
@@ -124,6 +126,26 @@ func TestSolutionStepsAreOffered(t *testing.T) {
 			if c := x.Card(); c.Kind != Solved {
 				t.Errorf("%s is not solved: %+v", p.Name, c)
 			}
+			checkReopensAsSolved(t, x)
 		}
+	}
+}
+
+// checkReopensAsSolved checks that a solved exercise has the same card after the student has gone on, and reloaded the page.
+func checkReopensAsSolved(t *testing.T, x *Exercise) {
+	t.Helper()
+	want, place := x.Card(), x.r.Place()
+	place.Card = len(x.r.Cards()) + 1
+	if err := userdata.ChangeProgress(func(p *userdata.Progress) { p.Places[x.r.Lesson.ID] = place }); err != nil {
+		t.Fatal(err)
+	}
+
+	reopened, err := Begin(x.r.Lesson.ID, place.Scene, "synod", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := reopened.Card()
+	if got.Title != want.Title || got.Text != want.Text || !reflect.DeepEqual(got.Picture, want.Picture) {
+		t.Errorf("%s: got %q, %q, want %q, %q and its picture", place.Scene, got.Title, got.Text, want.Title, want.Text)
 	}
 }
