@@ -129,12 +129,20 @@ func (r *repl) execScriptLine(reading command.ParsedLine) {
 	}
 
 	at := r.session.Timeline.Cursor()
+	entry, _ := script.ParseEntry(line) // a command such as "undo" is no entry
 	var problem string
 	r.runAction(func() (msg string) {
 		msg, problem = r.session.Execute(line)
+		if problem == "" && entry.Kind == script.Narrate {
+			r.printTypedNote(entry.Text)
+		}
 		return msg
 	})
-	if problem != "" {
+	switch {
+	case problem != "" && namesNoTarget(entry):
+		r.printNothingToDo(problem)
+		return
+	case problem != "":
 		r.refuse("%s", problem)
 		return
 	}
@@ -149,6 +157,23 @@ func (r *repl) execScriptLine(reading command.ParsedLine) {
 	if line == "undo" && r.clientSwitch.NoteUndo(r.session) {
 		r.printf("Automatic clients are on again.")
 	}
+}
+
+// namesNoTarget reports whether an entry acts on whatever there is, as a bare "heal" or "deliver all" does.
+func namesNoTarget(e script.Entry) bool {
+	isBare := e.Choice == engine.Choice{Verb: e.Choice.Verb}
+	return isBare && (e.Kind == script.All || e.Choice.Verb == engine.HealLink)
+}
+
+// printTypedNote prints a note that the user has just added. The session has joined it to the narration at the cursor,
+// which is not printed again.
+func (r *repl) printTypedNote(text string) {
+	for _, e := range r.session.Lesson.VisibleEntries() {
+		if e.Kind == script.Narrate {
+			r.printed[e] = true
+		}
+	}
+	r.printWords(text)
 }
 
 // printPicture prints what a typed show line asks for.
@@ -502,7 +527,7 @@ func (r *repl) printComparison() {
 	}
 	c := r.session.Inquiry.CompareWithoutFaults()
 	if c == nil {
-		r.refuse("there is no fault to compare. Crash a node, or drop or delay a message, first.")
+		r.printNothingToDo("there is no fault to compare. Crash a node, or drop or delay a message, first.")
 		return
 	}
 

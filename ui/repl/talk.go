@@ -113,6 +113,9 @@ func (r *repl) refuse(format string, args ...any) {
 	r.printf("No: "+format, args...)
 }
 
+// printNothingToDo prints why a correct line has no effect. Unlike a refusal, that does not fail a pipe.
+func (r *repl) printNothingToDo(why string) { r.printf("No: %s", why) }
+
 // warnOfOpenRequests tells the author of a pipe why the answers to some requests are missing from its output.
 func (r *repl) warnOfOpenRequests(warn func(message string)) {
 	if n := r.countOpenRequests(); n > 0 {

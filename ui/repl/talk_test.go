@@ -172,3 +172,12 @@ func TestCompareBlamesNoFaultForARequestThatIsUnfinishedInBothRuns(t *testing.T)
 		t.Errorf("got\n%s\nwant %q in it", got, want)
 	}
 }
+
+func TestTypedNoteIsPrintedOnce(t *testing.T) {
+	got := transcript(t, "basic-paxos", "> first line", "> second line", "step", "back")
+	for _, text := range []string{"Phase 1(a)", "first line", "second line"} {
+		if n := strings.Count(got, text); n != 1 {
+			t.Errorf("got %q %d times, want once, in\n%s", text, n, got)
+		}
+	}
+}

@@ -115,7 +115,8 @@ func TestFailedOrRefusedLineFailsOnlyAPipe(t *testing.T) {
 	for input, fails := range map[string]bool{
 		`expect chosen() == ""`: false, `expect chosen() == "pear"; quit`: true, `expect chosen( ==`: true, `expect`: true,
 		`assert crashed("A1")`: true, `kill A1; assert crashed("A1")`: false,
-		`frobnicate`: true, `crash A4; step`: true, `compare`: true, `answer 1`: true, `loss 200`: true, `99`: true,
+		`frobnicate`: true, `crash A4; step`: true, `answer 1`: true, `loss 200`: true, `99`: true,
+		`heal`: false, `deliver all`: false, `drop all`: false, `compare`: false, `heal A1 A2`: true, `deliver all promise`: true,
 	} {
 		if _, err := driveCluster(t, "paxos", input, false); (err != nil) != fails {
 			t.Errorf("%s: got the error %v, want failure = %v", input, err, fails)
