@@ -254,6 +254,8 @@ func TestUnreadableInputNamesTheLineAndTheCause(t *testing.T) {
 		{"C1: write x 1, 1..2s¶C2: read x 0, 3..4", 1, "only some times have a unit"},
 		{"Version vectors¶a = (1,2,3)¶b = (1,2)", 3, "has 2 components"},
 		{"a = (1,2,3)¶b = (1,-2,0)¶c = (1,1,1)", 2, "'b = (1,-2,0)' is not understood"},
+		{"a = (1,2,3) or b = (2,2,3)", 1, "'or b =' is not understood"},
+		{"V1 = (1,2,3) and V2 = (2,2,3)", 1, "'and' is not understood; expected a line such as 'D1: {A:2, B:1}'"},
 		{"D1: {A:1, A:2}¶D2: {A:1}", 1, "counts A twice"},
 		{"1. P1 prepares ballot 1 at A1 and A2¶2. P2 sends (2, y) to A2 and A3", 1, "is not understood"},
 		{"A1: n=4¶A2: n=2", 1, "not clear what the numbers"},

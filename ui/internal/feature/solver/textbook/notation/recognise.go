@@ -44,6 +44,8 @@ func recognise(lines []line) (kind, other Kind, err error) {
 	switch {
 	case kind == "" && len(v.rows) == 0:
 		return "", "", errNoKind(lines)
+	case kind == Raft && !fitsKind && !areNodes && slices.ContainsFunc(lines, hasWordAfterVector): // so that the error names the word
+		return Vectors, "", nil
 	case (!v.covers(rows) && !isFaultyVectors) || isLogs || isVotes:
 		return kind, "", nil
 	case v.isUnmistakable(areNodes, fitsKind):

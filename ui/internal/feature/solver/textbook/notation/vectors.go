@@ -37,6 +37,13 @@ func findVectors(lines []line) *vectorReader {
 	return r
 }
 
+// hasWordAfterVector reports whether a row is a vector in brackets with a stray word, as in "a = (1,0) and".
+func hasWordAfterVector(l line) bool {
+	r := &vectorReader{}
+	err := r.readLine(l) // it keeps the vectors before a mistake
+	return err != nil && len(r.rows) > 0 && r.isBracketed() && twoOrMoreLetters().MatchString(l.body)
+}
+
 type vectorRow struct {
 	line
 	bracket byte  // the opening one, or 0
