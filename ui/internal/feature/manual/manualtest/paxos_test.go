@@ -56,8 +56,9 @@ func TestPaxosSwitchesBreakWhatTheirRulesSay(t *testing.T) {
 	for _, row := range paxosSwitchRow.FindAllStringSubmatch(readPaxosPage(t), -1) {
 		for _, id := range submatches(codeSpan, row[1]) {
 			flags[id] = readFlags(row[2])
-			if !slices.Contains(protocol.Switches(), id) {
-				t.Errorf("the page has a row for %s, which is not a switch", id)
+			hasCounterexample := func(r engine.Rule) bool { return r.ID == id && stepCount.MatchString(r.Breaks) }
+			if !slices.Contains(protocol.Switches(), id) || !slices.ContainsFunc(protocol.Rules, hasCounterexample) {
+				t.Errorf("the page has a row for %s, which is not a switch that breaks something in basic-paxos", id)
 			}
 		}
 	}
