@@ -236,3 +236,34 @@ func TestSitePagesHonourAPlaylistsComparisons(t *testing.T) {
 		}
 	}
 }
+
+func TestSiteKeepsASlideAsText(t *testing.T) {
+	list := filepath.Join(t.TempDir(), "monday.txt")
+	if err := os.WriteFile(list, []byte("== Hello\n== One paragraph.\n\none-round\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	a, settings := &app{}, site.Settings{Theme: "auto", Layout: "presenter"}
+	title, scenes, err := a.loadSiteScenes(&settings, []string{list})
+	if err != nil {
+		t.Fatal(err)
+	}
+	files, err := a.lectureFiles(title, scenes)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	var page strings.Builder
+	if err := files[len(files)-1].Write(&page); err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []string{"<h2>Hello</h2>", "<p>One paragraph.</p>", `<h2>1. <a href="index.html#one-round">`} {
+		if !strings.Contains(page.String(), want) {
+			t.Errorf("the page has no %s", want)
+		}
+	}
+	for _, f := range files {
+		if strings.HasSuffix(f.Name, ".png") && !strings.Contains(f.Name, "one-round") {
+			t.Errorf("got the picture %s, want none of a slide", f.Name)
+		}
+	}
+}
