@@ -51,6 +51,7 @@ challenges:
 
   - title: A leader change in the middle of a command
     guided: true
+    with: &withoutResentRequests announce=false # a client that hears of the new leader sends its command again
     setup: |
       fire S1 lead
       until flight() == 0
@@ -91,6 +92,7 @@ challenges:
 
   - title: A new leader finds a gap in the log
     guided: true
+    with: *withoutResentRequests
     setup: |
       fire S1 lead
       until flight() == 0

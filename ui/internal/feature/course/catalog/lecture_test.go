@@ -5,11 +5,13 @@ import (
 	"regexp"
 	"testing"
 
+	"synod/engine"
 	"synod/engine/explore"
 	"synod/engine/script"
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/feature/course/catalog"
+	"synod/ui/internal/freeplay/playbook"
 	"synod/ui/internal/modelcheck/claimcheck"
 	"synod/ui/internal/session"
 	"synod/ui/internal/storage/playlist"
@@ -54,6 +56,30 @@ func TestNoSlideAsksForTheScriptsNextMove(t *testing.T) {
 					t.Errorf("%s: got the slide %q, want no instruction", scene.Name, e.Text)
 				}
 			}
+		}
+	}
+}
+
+// A request that is sent again can put its command in a second slot, which no note explains.
+func TestClientsOfAGuidedLogSendEachRequestOnce(t *testing.T) {
+	for _, g := range playbook.ListGuided("multi-paxos") {
+		scene, ok := catalog.FindScene(g.Name, presets.Protocols())
+		if !ok {
+			t.Fatalf("there is no scene %s", g.Name)
+		}
+
+		calls, requests := 0, 0
+		for _, e := range scene.Script.Entries {
+			switch c := e.Choice; {
+			case e.Kind != script.Choose:
+			case c.Verb == engine.CallOp:
+				calls++
+			case c.Verb == engine.DeliverMsg && c.Kind == "request":
+				requests++
+			}
+		}
+		if calls == 0 || requests != calls {
+			t.Errorf("%s: got %d requests for %d calls, want one for each", g.Name, requests, calls)
 		}
 	}
 }
