@@ -35,6 +35,20 @@ func TestRefusalWithANackStillSaysHowBallotsCompare(t *testing.T) {
 	})
 }
 
+func TestRefusalOfANumberedBallotMentionsNoRounds(t *testing.T) {
+	p, refusals := openPresetWith(t, 80, 24, "wikipedia-duel", Options{Layout: "presenter"}), 0
+	for range 60 {
+		if text := presenterText(p.press("l").screenText()); strings.Contains(text, "by round") {
+			t.Fatalf("got %q, want no rounds where a ballot is one number", text)
+		} else if strings.Contains(text, "is not higher") {
+			refusals++
+		}
+	}
+	if refusals == 0 {
+		t.Error("got no refusal of an equal number, want one")
+	}
+}
+
 func TestShortenedRefusalKeepsItsConsequence(t *testing.T) {
 	experiment(t, "paxos opening=round", tui.Simulation{Seed: 872, Clients: true}, func(p *program) {
 		p.resize(120, 35).playFromStart("call P2 propose elm; deliver P2>A1; deliver P2>A2; call P1 propose oak; deliver P1>A1; deliver P1>A2")
