@@ -99,3 +99,24 @@ func TestPresenterShowsAReasonWholeOrNotAtAll(t *testing.T) {
 func TestNoteOnBallotsLeavesALowWindowItsHeadings(t *testing.T) {
 	present(t, 100, 18, builtInEntry(t, "one-round")).press("pgdown").expect("A ballot is one numbered attempt", "PROPOSERS")
 }
+
+func TestProjectorDoesNotAnswerTheQuestionThatComesNext(t *testing.T) {
+	for _, c := range []struct{ scenario, question, answer string }{
+		{"duelling-proposers", "Can pear still be chosen", "cannot get its quorum"},
+		{"not-enough-in-sync", "What does the producer get?", "R1 refuses writes"},
+		{"old-voters-gone", "Whom does it have to ask", "S3, S4 and S5 are down"},
+	} {
+		p := present(t, 80, 24, builtInEntry(t, c.scenario))
+		var before string
+		for presses := 0; !strings.Contains(presenterText(p.screenText()), c.question); presses++ {
+			if presses > 60 {
+				t.Fatalf("%s: got no question %q", c.scenario, c.question)
+			}
+			before = presenterText(p.screenText())
+			p.press("pgdown")
+		}
+		if strings.Contains(before, c.answer) {
+			t.Errorf("%s: got %q before the question, want no %q", c.scenario, before, c.answer)
+		}
+	}
+}

@@ -121,6 +121,24 @@ func (e *Editor) Annotated(tip *timeline.Point) (points []*timeline.Point) {
 	return points
 }
 
+// LeadsToQuestion reports whether the line asks a question after the cursor, with no note at a step in between.
+func (e *Editor) LeadsToQuestion() bool {
+	next, _ := slices.BinarySearch(e.annotated, e.cursor.At.Step+1)
+	for _, step := range e.annotated[next:] {
+		hasNote := false
+		for _, entry := range e.line[step].Entries {
+			if entry.Kind == script.Ask {
+				return true
+			}
+			hasNote = hasNote || entry.Kind == script.Narrate
+		}
+		if hasNote {
+			break
+		}
+	}
+	return false
+}
+
 // IsRevealed reports whether the user has made a visit, or has got as far in the file.
 func (e *Editor) IsRevealed(v *Visit) bool { return v.IsOwn || v.ID < e.revealed }
 
