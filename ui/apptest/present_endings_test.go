@@ -272,7 +272,8 @@ func TestEndingsOfALogMarkNoDifferenceAndNoDefaultRule(t *testing.T) {
 
 func TestReplayClosesOnBothEndings(t *testing.T) {
 	lecture := recordTwoEndings(t, "paxos", "call P1 propose papaya", 20, [2][]string{{"crash A1"}, {"crash A2; crash A3"}})
-	want := []string{"━ ending 1 ━", "━ ending 2 ━", "★ papaya is chosen.", "Nothing is chosen", "Cause: A2 and A3 crashed.", "Only A1 is up", "ballot 1.P1"}
+	want := []string{"━ ending 1 ━", "━ ending 2 ━", "★ papaya is chosen.", "Nothing is chosen",
+		"Cause: A2 and A3 crashed.", "Only A1 is up", "ballot 1.P1"}
 
 	p := openFile(t, 80, 24, lecture, Options{}).press("end").expect(want...).expect(textOfClosing)
 	p.press("esc").expectNot(want[0]).press("right").expect(want...)

@@ -213,10 +213,12 @@ func TestClosingDoesNotMislead(t *testing.T) {
 			"quorum", 3, "clients off; partition dev1 c1; call c1 put k oak via dev1; 15s; heal", "c1's put(k, oak) got no result", "no answer",
 		},
 		"a read of an unacknowledged write": {
-			"quorum w=3 r=1", 3, "clients off; crash dev3; call c1 put k oak via dev1; 15s; call c2 get k via dev1; 8s", "A later read returned oak.", "✓",
+			"quorum w=3 r=1", 3, "clients off; crash dev3; call c1 put k oak via dev1; 15s; call c2 get k via dev1; 8s",
+			"A later read returned oak.", "✓",
 		},
 		"a read that misses an unacknowledged write": {
-			"quorum r=1", 3, "clients off; partition dev1 c1; call c1 put k oak via dev1; 15s; call c2 get k via dev2; 15s", "got no result", "later read",
+			"quorum r=1", 3, "clients off; partition dev1 c1; call c1 put k oak via dev1; 15s; call c2 get k via dev2; 15s",
+			"got no result", "later read",
 		},
 		"a reader that crashes": {
 			"quorum", 3, "clients off; call c2 get k via dev1; 1s; crash c2; 15s",

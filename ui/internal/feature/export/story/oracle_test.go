@@ -374,7 +374,8 @@ func requestClaims() []claim {
 		{`A later read returned (\w+)\.`, func(o *oracle, m []string) bool {
 			write := o.closing.Statements[0].Findings[0].Request[0]
 			return findWrittenValue(write) == m[1] && slices.ContainsFunc(o.listOps("", engine.OK), func(op *engine.Op) bool {
-				return op.Name == "get" && op.Args[0] == write.Args[0] && write.HappensBefore(op) && slices.Contains(strings.Fields(op.Value), m[1])
+				isLaterRead := op.Name == "get" && op.Args[0] == write.Args[0] && write.HappensBefore(op)
+				return isLaterRead && slices.Contains(strings.Fields(op.Value), m[1])
 			})
 		}},
 		{request + ` returned ([^:]+?)(?:: .+|, which is stale)?\.`, func(o *oracle, m []string) bool {
