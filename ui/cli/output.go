@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"io/fs"
 
 	"github.com/spf13/cobra"
 
@@ -37,11 +38,19 @@ func (o *outputFile) isFile() bool { return o.path != "" && (o.path != "-" || o.
 
 // protectInput remembers stream, if it is a regular file, so that no output overwrites it.
 func (a *app) protectInput(stream any) {
+	if info := statRegularFile(stream); info != nil {
+		a.inputFiles = append(a.inputFiles, info)
+	}
+}
+
+// statRegularFile describes the regular file behind a stream. It returns nil for any other stream, such as a pipe or a terminal.
+func statRegularFile(stream any) fs.FileInfo {
 	if f := fileOf(stream); f != nil {
 		if info, err := f.Stat(); err == nil && info.Mode().IsRegular() {
-			a.inputFiles = append(a.inputFiles, info)
+			return info
 		}
 	}
+	return nil
 }
 
 // storeTarget returns the userdata.Target for o. If kind is not nil, an existing file of that kind may
@@ -67,14 +76,15 @@ func (a *app) checkWritable(o *outputFile, kind *generated.Kind) error {
 }
 
 // writeOutput calls write for o's file or standard output, until it returns or ctx is cancelled. If
-// kind is not nil, a file is marked as generated.
+// kind is not nil, a file is marked as generated, even if the shell has opened it with >.
 func (a *app) writeOutput(ctx context.Context, o *outputFile, kind *generated.Kind, write func(io.Writer) error) error {
-	if !o.isFile() {
-		return userdata.Until(ctx, func() error { return write(a.out) })
-	}
 	whole := write
-	if kind != nil {
+	if kind != nil && (o.isFile() || statRegularFile(a.out) != nil) {
 		whole = func(out io.Writer) error { return kind.Write(out, write) }
+	}
+
+	if !o.isFile() {
+		return userdata.Until(ctx, func() error { return whole(a.out) })
 	}
 	return refusalAsUsageError(a.storeTarget(o, kind).Write(ctx, whole))
 }

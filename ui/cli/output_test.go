@@ -14,6 +14,8 @@ import (
 
 	"synod/internal/testenv"
 	"synod/ui/internal/feature/export/clip"
+	"synod/ui/internal/feature/export/generated"
+	"synod/ui/internal/storage/userdata"
 )
 
 // checkReadable returns an error if a file is not valid in its format, as far as the standard library can tell.
@@ -60,15 +62,20 @@ func TestExportReplacesOnlyUneditedOutput(t *testing.T) {
 		}
 
 		middle := len(text) / 2
-		text = slices.Concat(text[:middle], []byte("x"), text[middle:])
-		if err := os.WriteFile(name, text, 0o644); err != nil {
-			t.Fatal(err)
-		}
-		if status, output := runExport("--steps", "1"); status != exitUsage || strings.Count(output, "\n") != 1 || !strings.Contains(output, "--force") {
-			t.Errorf("%s: got status %d and %q, want 2 and one line that mentions --force", name, status, output)
-		}
-		if got, _ := os.ReadFile(name); !bytes.Equal(got, text) {
-			t.Errorf("the user's edit to %s was overwritten", name)
+		for edit, edited := range map[string][]byte{
+			"an inserted byte": slices.Concat(text[:middle], []byte("x"), text[middle:]),
+			"an appended line": slices.Concat(text, []byte("Bring copies for everybody.\n")),
+		} {
+			if err := os.WriteFile(name, edited, 0o644); err != nil {
+				t.Fatal(err)
+			}
+			status, output := runExport("--steps", "1")
+			if status != exitUsage || strings.Count(output, "\n") != 1 || !strings.Contains(output, "--force") {
+				t.Errorf("%s with %s: got status %d and %q, want 2 and one line that mentions --force", name, edit, status, output)
+			}
+			if got, _ := os.ReadFile(name); !bytes.Equal(got, edited) {
+				t.Errorf("%s with %s was overwritten", name, edit)
+			}
 		}
 		if status, output := runExport("--steps", "1", "--force"); status != 0 {
 			t.Errorf("%s, by force: %s", name, output)
@@ -76,6 +83,62 @@ func TestExportReplacesOnlyUneditedOutput(t *testing.T) {
 	}
 	if all, err := os.ReadDir("."); err != nil || len(all) != len(formats) {
 		t.Errorf("files = %v, %v; want one per format", all, err)
+	}
+}
+
+// runRedirected runs a command as a shell does with "> name", after the user's own text, and returns what the file then holds.
+func runRedirected(t *testing.T, name, usersText string, args ...string) []byte {
+	t.Helper()
+	out, err := os.Create(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer out.Close()
+	if _, err := out.WriteString(usersText); err != nil {
+		t.Fatal(err)
+	}
+
+	var errs bytes.Buffer
+	if status := Main(args, strings.NewReader(""), out, &errs); status != exitOK {
+		t.Fatalf("%v: got status %d and %q", args, status, &errs)
+	}
+	text, err := os.ReadFile(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return text
+}
+
+// A file gets the same export from > as from -o, so -o may replace it. A pipe gets that export without its checksum.
+func TestExportReplacesRedirectedOutput(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, fm := range testenv.Sample(t, clip.Formats, 4) {
+		name := "run." + fm.Name
+		args := []string{"export", "chosen-but-unknown", "-f", fm.Name, "--steps", "2"}
+		if fm.WriteFilm != nil && fm.WriteRun == nil {
+			args = append(args, "--size", "80x24")
+		}
+		toFile := slices.Concat(args, []string{"-o", name})
+
+		redirected := runRedirected(t, name, "", args...)
+		if status, output := runForStderr(toFile...); status != exitOK {
+			t.Errorf("%s: got status %d and %q, want the file replaced", name, status, output)
+		}
+		if got, _ := os.ReadFile(name); !bytes.Equal(got, redirected) {
+			t.Errorf("%s: -o and > write different files", name)
+		}
+
+		var signed bytes.Buffer
+		err := generated.Export(fm.Name).Write(&signed, userdata.Text(mustRun(t, args...)))
+		if err != nil || !bytes.Equal(signed.Bytes(), redirected) {
+			t.Errorf("%s: a pipe and a file differ in more than the checksum (error %v)", name, err)
+		}
+
+		mine := runRedirected(t, name, "My notes.\n", args...)
+		status, _ := runForStderr(toFile...)
+		if got, _ := os.ReadFile(name); status != exitUsage || !bytes.Equal(got, mine) {
+			t.Errorf("%s after the user's text: got status %d, want 2 and the file unchanged", name, status)
+		}
 	}
 }
 
