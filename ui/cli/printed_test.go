@@ -126,6 +126,20 @@ func TestRunOfAProtocolDependsOnSeedAndSettings(t *testing.T) {
 	if strings.HasSuffix(mustRun(t, "run", "store", "--seed", "2"), firstSteps) {
 		t.Error("seeds 1 and 2 give the same run")
 	}
+
+	// The opening of Paxos is as long as its sample, so the help has to say how to get other runs.
+	const advice = "--with opening=none"
+	paxosSteps := func(seed string) string {
+		_, steps, _ := strings.Cut(mustRun(t, strings.Fields("run paxos "+advice+" --seed "+seed)...), "\n\n")
+		return steps
+	}
+	if paxosSteps("1") == paxosSteps("2") {
+		t.Errorf("seeds 1 and 2 give the same run of Paxos %s", advice)
+	}
+	if help := mustRun(t, "help", "run"); !strings.Contains(help, advice) {
+		t.Errorf("got the help\n%s\nwant %q in it", help, advice)
+	}
+
 	if got := mustRun(t, "run", "paxos", "--acceptors", "5"); !strings.Contains(got, "5 acceptors") {
 		t.Errorf("got\n%s\nwant 5 acceptors", got)
 	}
