@@ -29,6 +29,17 @@ func (ml *messageLayer) hasListLabel(d *messageDraft) bool {
 	})
 }
 
+// yieldsLinkLabel reports whether a routine message, such as a heartbeat, leaves its link's one label to another message. Its
+// own is short, and would fit on a lane beside which stackLabels could have put the other.
+func (ml *messageLayer) yieldsLinkLabel(d *messageDraft) bool {
+	isMoreImportant := func(other *messageDraft) bool {
+		isRival := !other.placed && other.route == d.route && ml.canBeListed(other) && ml.isLabelCandidate(other)
+		return isRival && !ml.lookOf(other.Message).isRoutine && !ml.isOverdue(other)
+	}
+	mayYield := d.look.isRoutine && !ml.isEssential(d) && ml.canBeListed(d) && ml.labelsEveryMessage()
+	return mayYield && slices.ContainsFunc(ml.drafts, isMoreImportant)
+}
+
 // isEssential reports whether a message must be seen: the text below the picture is about it, or it outlives its sender.
 func (ml *messageLayer) isEssential(d *messageDraft) bool {
 	return d.tier == nextTier || d.tier == freshTier || ml.isNarratedNext(d.Envelope) || ml.outlivesSender(&d.message)
