@@ -3,12 +3,10 @@ package apptest
 import (
 	"fmt"
 	"math/rand/v2"
-	"slices"
 	"strings"
 	"testing"
 
 	"synod/engine/script"
-	"synod/engine/timeline"
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/narrate"
@@ -123,13 +121,18 @@ func (p *program) expectOneCurrentBranch() {
 		return
 	}
 
-	playsOn := r.IsViewingRecording && !r.History.IsLineChosen() // as in any replay
+	playsOn := r.IsViewingRecording && !r.History.IsLineChosen() && !r.History.IsLineOpen() // as in any replay
+	lineEnd := r.History.LineEnd()
 	got := p.press("G").session().Timeline.Cursor()
 	if playsOn {
-		if !slices.Contains(r.History.Tour(r.History.View).Endings, got) {
+		if endings := r.History.Tour(r.History.View).Endings; got != endings[len(endings)-1] {
 			p.t.Fatalf("G went from %s to %s, want the end of the recording:\n%s", at.ID(), got.ID(), p.screenText())
 		}
+		p.expect("The recording ends here.")
 		return
+	}
+	if r.IsViewingRecording { // its line may go on beyond what the viewer has seen
+		last = lineEnd
 	}
 	if got != last {
 		p.t.Fatalf("G went from %s to %s, want %s", at.ID(), got.ID(), last.ID())
@@ -146,13 +149,14 @@ func (p *program) walkTree(random *rand.Rand, presses int) {
 		p.expectOneCurrentBranch()
 	}
 	tree := p.session().Timeline
-	var ends []*timeline.Point
+	reached := map[string]bool{}
 	for range tree.Branches() {
-		ends = append(ends, p.press("]").session().History.LineEnd())
+		p.press("]", "left", "G") // g would return to a recording's first ending
+		reached[tree.Cursor().ID()] = true
 	}
 	for _, b := range tree.Branches() {
-		if !slices.ContainsFunc(ends, b.Tip().LeadsTo) {
-			p.t.Errorf("] never selected the line through %s", b.Tip().ID())
+		if !reached[b.Tip().ID()] {
+			p.t.Errorf("] and G reached %v, want %s too", reached, b.Tip().ID())
 		}
 	}
 }
