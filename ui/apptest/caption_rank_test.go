@@ -92,6 +92,14 @@ func TestCaptionSaysWhatMatters(t *testing.T) {
 		putPear  = "call c1 put lunch pear via A" + settle
 		putTea   = `call c1 put lunch tea via A; until outcome("c1.2") == "ok"`
 		prepared = "call P1 propose pear; deliver P1>A1; "
+
+		// The captions after these faults fill their three rows.
+		primariesApart = "step 8; drop dev4>dev2 putack c1.1; step 15; partition c2 dev4 dev3; step 20; call c2 delete lunch; " +
+			"step 6; crash dev4"
+		primaryAlone = "step 2; partition dev3 dev5 c2; step 16; drop dev4>dev1 getreply c1.1 (nothing); step 9; heal; " +
+			"step 16; call c1 put lunch stew; step 3; partition dev4; step 13; crash dev3"
+		diskLost = "step 6; crash c1; step 19; partition dev1 c1 c2; step 26; delay c2>dev1 client-get c2.4 (lunch); step 11; heal; " +
+			"step 26; partition dev5 c1; step 20; crash dev1 lose=disk"
 	)
 	for _, c := range []struct {
 		config         string
@@ -103,9 +111,14 @@ func TestCaptionSaysWhatMatters(t *testing.T) {
 		{"quorum versions=lww w=1", 0, `partition C c2; call c1 put k pear via A; until outcome("c1.1") == "ok"; ` +
 			`call c2 put k tea via C; until outcome("c2.1") == "ok"`, "tea only on C. When the copies meet"},
 		{"riak", 8, "step 3; partition B D", "c1 can no longer finish its get of lunch via B"},
+		{"riak pw=2", 1, primariesApart, "Heal the network, or restart D."},
+		{"riak pw=2", 1, primariesApart + "; step 1; crash dev2", "New writes of lunch reach no quorum"},
+		{"riak pw=2", 3, primaryAlone, "Heal the network, or restart C."},
+		{"cassandra", 8, diskLost, "B reaches only itself, and W = 2."},
 		{"riak", 1, "step 3", "B adds 1 to its own counter."},
 		{"quorum", 8, "step 16", "adds 1 to its own counter. The client's context"},
 		{"multi-paxos resend=open announce=false nacks=false", 4, "step 7; crash S3; step 11", "does not execute it yet: slot 1 is missing."},
+		{"multi-paxos", 4, "step 7; crash S3; step 8", "does not execute it yet: slot 1 is missing."},
 		{"paxos", 0, prepared + "crash P1; restart P1; deliver A1>P1", "Its crash ended that attempt."},
 		{"paxos", 0, prepared + "fire P1 retry; deliver A1>P1", "Promises for different ballots"},
 		{"quorum", 1, "crash c1; crash c2", "Restart c1 or c2."},
@@ -121,6 +134,8 @@ func TestCaptionSaysWhatMatters(t *testing.T) {
 		{"multi-paxos", 0, `step 8; fire S3 lead; deliver S3>A2; fire S1 heartbeat; ` +
 			`deliver S1>S2`, "a server does not see its own acceptor's promise"},
 		{"multi-paxos nacks=false", 0, "step 8; fire S3 lead; deliver S3>A1; call c1 put x v via S1; deliver c1>S1", "The proposal is its own"},
+		{"multi-paxos", 0, "step 8; fire S3 lead; deliver S3>A1; call c1 put x v via S1; deliver c1>S1",
+			"S1 steps down: ballot 2.S3 is higher"},
 	} {
 		experiment(t, c.config, tui.Simulation{Seed: max(1, c.seed), Clients: c.seed > 0}, func(p *program) {
 			p.press("space", "g").runCommands(strings.Split(c.commands, "; ")...)

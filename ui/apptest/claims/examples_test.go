@@ -98,7 +98,7 @@ func TestStoreExamplesOnARing(t *testing.T) {
 		{"a forwarded put is lost", four, "call c1 put lunch a via dev1; deliver c1>dev1; crash dev2", "via dev1: dev1 forwards puts to dev2, which is down", ""},
 		{"a forwarded put succeeds", four, "call c1 put lunch a via dev1; deliver", "Its coordinator, dev2, answered once it had the acks that the write needs. dev1 had only", ""},
 		{"a client can still read", setup{Settings: "r=1 w=2"}, "partition c2 dev1", "dev1 can serve only reads", "cut off from every"},
-		{"one key has no quorum", five, put + "; deliver; crash dev2; crash dev3", "lunch has no quorum, but dinner would have one", "blocked"},
+		{"one key has no quorum", five, put + "; deliver; crash dev2; crash dev3", "lunch has no quorum, but dinner has one", "blocked"},
 		{"no key has a quorum", five, "crash dev1; crash dev2; crash dev3; crash dev4", "lunch has no quorum.", "cluster is blocked"},
 		{"the earlier key has no quorum", five, put + "; deliver; call c2 get dinner via dev1; deliver; crash dev2; crash dev3", "no quorum for lunch: 1 of 3", ""},
 		{"a client keeps another key", five, "partition c2 dev4 dev5", "c2 is cut off from every quorum of lunch, but can use dinner", ""},

@@ -219,7 +219,7 @@ var (
 	oneKindClaim   = regexp.MustCompile(`\. ` + namesPattern + ` (?:can serve only (reads|writes)|forwards? puts to)`)
 	noQuorumClaim  = regexp.MustCompile(`New (writes|reads|requests) (?:(?:of|for) ` + namesPattern + ` )?\w+ no quorum`)
 	deadKeyClaim   = regexp.MustCompile(namesPattern + ` ha(?:s|ve) no quorum`)
-	otherKeyClaim  = regexp.MustCompile(`, but ` + namesPattern + ` (?:has|would have) one\.`)
+	otherKeyClaim  = regexp.MustCompile(`, but ` + namesPattern + ` has one\.`)
 	cutOffClaim    = regexp.MustCompile(namesPattern + ` (?:is|are) cut off from every quorum(?: of (\w+))?(?:, but can use (\w+))?`)
 	bothSidesClaim = regexp.MustCompile(`Both sides can accept writes(?: of (\w+))?`)
 	lagClaim       = regexp.MustCompile(namesPattern + ` lacks? ([^.]+)`)
