@@ -13,6 +13,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine/script"
+	"synod/engine/timeline"
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/feature/lecture/live"
@@ -281,7 +282,8 @@ func TestAttendeesStayInSyncUnderRandomKeys(t *testing.T) {
 				here, there := l.session().Timeline, p.session().Timeline
 				isAtSameStep := here.Cursor().Step == there.Cursor().Step && here.Cursor().World.Fingerprint() == there.Cursor().World.Fingerprint()
 				endsAtFork := there.Line()[len(there.Line())-1].Children() != nil // the script goes on with a step that nobody has seen
-				if !isAtSameStep || (l == with && !endsAtFork && len(here.Line()) != len(there.Line())) {
+				hasRightLength := len(here.Line()) == len(there.Line()) || (endsAtFork && p.hasShown(here.Line()))
+				if !isAtSameStep || (l == with && !hasRightLength) {
 					t.Fatalf("%s: after %v %s is at %s of %d (%q), and the lecture at %s of %d", all[i].Name, done, l.name, here.Cursor().ID(), len(here.Line()), l.m.app.Status(), there.Cursor().ID(), len(there.Line()))
 				}
 			}
@@ -398,4 +400,20 @@ func TestAttendeeFollowsAWhatIfWithoutReceivingItsScript(t *testing.T) {
 	if recorded := p.session().Journal.Text(); !strings.Contains(recorded, future) || strings.Contains(string(sent), future) {
 		t.Errorf("want %q in the recording only, got the feed:\n%s", future, sent)
 	}
+}
+
+// hasShown reports whether the presenter has shown every step of an attendee's line.
+func (p *program) hasShown(line []*timeline.Point) bool {
+	history, at := p.session().History, p.session().Timeline.Line()[0]
+	for _, step := range line[1:] {
+		i := slices.IndexFunc(at.Children(), func(child *timeline.Point) bool {
+			visit := history.Doc().FirstVisit(child)
+			return child.Choice.Line() == step.Choice.Line() && visit != nil && history.IsSeen(visit)
+		})
+		if i < 0 {
+			return false
+		}
+		at = at.Children()[i]
+	}
+	return true
 }

@@ -194,11 +194,16 @@ func TestShortVerdictTakesOneRow(t *testing.T) {
 }
 
 func TestClientsTimerStaysOnItsLine(t *testing.T) {
-	p := start(t, 80, 24, clusterOptions(t, "multi-paxos resend=open announce=false",
-		Options{Play: &tui.Simulation{Seed: 411, Clients: true}}))
-	p.press("space", "g").repeat(40, "right").runCommands("crash S2").repeat(7, "right").expect("next: c1's retry timer fires")
-	if _, y := p.locate("▶▶"); !strings.Contains(p.row(y), "c1  put(x, rice)") {
-		t.Errorf("want the timer beside c1's request:\n%s", p.screenText())
+	for _, c := range []struct{ config, client, request string }{
+		{"multi-paxos", "c2", "get(x)"},
+		{"multi-paxos resend=open announce=false", "c1", "put(x, rice)"},
+	} {
+		p := start(t, 80, 24, clusterOptions(t, c.config, Options{Play: &tui.Simulation{Seed: 411, Clients: true}}))
+		p.press("space", "g").repeat(40, "right").runCommands("crash S2").repeat(7, "right")
+		p.expect("next: " + c.client + "'s retry timer fires")
+		if _, y := p.locate("▶▶"); !strings.Contains(p.row(y), c.client+"  "+c.request) {
+			t.Errorf("%s: want the timer beside %s's request:\n%s", c.config, c.client, p.screenText())
+		}
 	}
 }
 

@@ -43,6 +43,15 @@ func TestResumeRestoresRunAndBranches(t *testing.T) {
 		t.Errorf("got the recordings %v, want no copy before the next step", recordings)
 	}
 
+	// Only the mark of the recording may differ, since the next step starts a new one.
+	withoutMark := func(screen string) string {
+		header, rest, _ := strings.Cut(screen, "\n")
+		return joinWords(strings.Replace(header, " · ● rec", "", 1)) + "\n" + rest
+	}
+	if before, after := p.screenText(), again.screenText(); withoutMark(after) != withoutMark(before) {
+		t.Errorf("right after the reload, got\n%s\nwant\n%s", after, before)
+	}
+
 	before := p.press("x", "1").screenText()
 	if after := again.press("x", "1").screenText(); after != before {
 		t.Errorf("got\n%s\nwant\n%s", after, before)

@@ -281,7 +281,10 @@ func TestAppCounterexampleCanBeBranchedAndSaved(t *testing.T) {
 	s.pressKeys("T")
 	before := s.screenText()
 	s.reload().waitForText("✗ down")
-	withoutMark := strings.NewReplacer(" · ● rec", "", " ", "").Replace // the next step starts a new recording
+	withoutMark := func(screen string) string { // the next step starts a new recording
+		header, rest, _ := strings.Cut(screen, "\n")
+		return strings.Join(strings.Fields(strings.Replace(header, " · ● rec", "", 1)), " ") + "\n" + rest
+	}
 	if after := s.screenText(); withoutMark(after) != withoutMark(before) {
 		t.Errorf("the screen changed from\n%s\nto this after a reload:\n%s", before, after)
 	}

@@ -146,8 +146,14 @@ func (o *storeOracle) checkCaption(f *frame) {
 	if r == nil {
 		return
 	}
-	namesOneWrite := strings.Contains(text, "he put of ") && !strings.Contains(text, " both succeeded")
-	if namesOneWrite && !strings.Contains(text, "forwards") && r.op.Name != "get" {
+	if writes, _, namesTwo := strings.Cut(text, " both succeeded"); namesTwo {
+		own := r.value
+		if r.op.Name == "delete" {
+			own = "delete"
+		}
+		f.check("caption: names the write as one of two", slices.Contains(strings.Fields(writes), own),
+			"the request is %s %s", r.op.Name, r.value)
+	} else if strings.Contains(text, "he put of ") && !strings.Contains(text, "forwards") && r.op.Name != "get" {
 		f.check("caption: names the write", r.op.Name == "put" && strings.Contains(text, "he put of "+r.value), "the request is %s %s", r.op.Name, r.value)
 	}
 	if m := storeCoordinator.FindStringSubmatch(text); m != nil {

@@ -221,7 +221,7 @@ func TestSteadyGroupGoesOnWhenAJoinerCrashes(t *testing.T) {
 
 // A restarted broker may have lost the end of its log, so the controller prefers one that has not been heard from.
 func TestAdviceAfterAllReplicasCrashRestoresWrites(t *testing.T) {
-	for _, config := range []string{"kafka", "kafka", "hdfs", "hdfs", "gfs"} {
+	for _, config := range []string{"kafka", "kafka steady=false", "hdfs", "hdfs steady=false", "gfs", "gfs steady=false"} {
 		for _, seconds := range []float64{0, 30} {
 			c := play(t, config, 1501)
 			c.run(10)

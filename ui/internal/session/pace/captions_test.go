@@ -75,8 +75,8 @@ func TestIdleTimeIsCut(t *testing.T) {
 func TestRunningTakeoverKeepsItsReason(t *testing.T) {
 	testenv.NeedLong(t, "it needs many runs to meet ten takeovers")
 	takeovers := 0
-	for _, seed := range []uint64{1, 3, 4, 8, 14, 15, 38, 47} {
-		s, err := session.OpenFreePlay("multi-paxos", "opening=none resend=open announce=false nacks=false servers="+strconv.Itoa(3+2*int(seed%2)), seed, presets.Protocols())
+	for _, seed := range []uint64{1, 3, 4, 6, 7, 9, 11, 12, 14, 15, 38} {
+		s, err := session.OpenFreePlay("multi-paxos", "servers="+strconv.Itoa(3+2*int(seed%2)), seed, presets.Protocols())
 		if err != nil {
 			t.Fatal(err)
 		}
