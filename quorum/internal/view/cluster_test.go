@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"synod/engine/declare"
 	"synod/engine/declare/progress"
 	"synod/engine/enginetest"
 	"synod/quorum"
@@ -13,19 +12,11 @@ import (
 
 // The explanation tries strict quorums, and must do so on a copy of the settings.
 func TestExplainingAStaleReadKeepsTheQuorumSloppy(t *testing.T) {
-	w := enginetest.Setup{Settings: "nodes=6 ring=riak stand-in=fallback",
-		Start: "dev5 suspects dev2 dev3 dev4"}.World(t, quorum.Protocol())
-	history := declare.Of(w.System()).History.Observe(w)
+	setup := enginetest.Setup{Settings: "nodes=6 ring=riak stand-in=fallback", Start: "dev5 suspects dev2 dev3 dev4"}
 	const steps = "call c1 put foo/bar v via dev5; deliver c1>dev5; deliver dev5>dev6; deliver dev6>dev5; deliver dev5>c1; " +
 		"call c2 get foo/bar via dev2; deliver c2>dev2; deliver dev2>dev3; deliver dev3>dev2; deliver dev2>c2"
-	for line := range strings.SplitSeq(steps, "; ") {
-		step, err := w.Explain(enginetest.Choice(t, line))
-		if err != nil {
-			t.Fatal(err)
-		}
-		w = step.World()
-		history = history.After(step, w)
-	}
+	last, history := observeSteps(t, setup, steps)
+	w := last.World()
 
 	if got := history.(progress.Recollection).ExplainSurprise(w, "NO-STALE-AFTER-ACK").String(); !strings.Contains(got, "fallback") {
 		t.Errorf("got the cause %q, want one that names the fallback nodes", got)

@@ -443,9 +443,12 @@ func (h *storeHistory) includes(w *engine.World, o version.Object, r *requestRec
 	return false
 }
 
-// recordVersions adds the version that a step creates.
+// recordVersions adds the version that a step creates, or turns to the key of one that it assumes.
 func (h *storeHistory) recordVersions(s *engine.Step, next *engine.World) {
 	for _, f := range s.Facts {
+		if s.Choice.Verb == engine.Assume {
+			h.key = f.Key
+		}
 		if f.Kind != "put" || h.find(evidence.ParseWrite(f).Op) == nil {
 			continue
 		}

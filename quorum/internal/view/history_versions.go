@@ -65,10 +65,12 @@ func (c *keyChart) describeNode(v *evidence.WrittenVersion, shown []*evidence.Wr
 		IsLit:  v == newest || c.replaces(newest, v), // highlight the newest version and its ancestors
 	}
 
-	isInitial := v.Op == ""
-	if isInitial {
+	switch {
+	case v.IsAssumed:
+		node.Writer = chart.Say(chart.Faint, "assumed")
+	case v.Op == "":
 		node.Writer = chart.Say(chart.Faint, "at the start")
-	} else {
+	default:
 		node.Writer = chart.Say(chart.Plain, c.name(v.Client)+" via "+c.name(v.Coordinator))
 	}
 	if request := c.findRequestOf(v); request != nil {
