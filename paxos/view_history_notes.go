@@ -189,7 +189,7 @@ func (t *ballotTable) noteMiss(first, second *attempt) []chart.Forms {
 	who, silence := t.name(t.c.acceptors[k]), describeSilence(first, second, k)
 	return plainNote(
 		who+" is in both "+choosers+" and the "+promisers+", but "+silence+".",
-		who+" chose "+first.value+" and is in "+later+"'s quorum, but "+silence+".",
+		who+" accepted "+first.value+" and is in "+later+"'s quorum, but "+silence+".",
 	)
 }
 
