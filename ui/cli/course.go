@@ -121,13 +121,13 @@ func (a *app) printCourse() error {
 	var lines []string
 	for _, track := range tracks.All() {
 		inTrack := slices.DeleteFunc(slices.Clone(rows), func(row []string) bool { return !slices.Contains(track.Lessons, row[1]) })
-		lines = append(lines, fmt.Sprintf("%s: synod course %s", track.Title, track.Name))
+		lines = append(lines, fmt.Sprintf("%s: synod learn %s", track.Title, track.Name))
 		lines = append(append(lines, a.formatTable(nil, inTrack)...), "")
 	}
-	lines = append(lines, fmt.Sprintf("%s. Continue with synod course %s.", tracks.DescribeProgress(p.Lessons), nextLesson(p)))
+	lines = append(lines, fmt.Sprintf("%s. Continue with synod learn %s.", tracks.DescribeProgress(p.Lessons), nextLesson(p)))
 	lines = append(lines, "For exam problems, run synod practice with paxos, quorum or vectors.")
 	if missed, _ := tui.ReviewScenes(); len(missed) > 0 {
-		lines = append(lines, fmt.Sprintf("Missed questions: %d. synod course review asks them again.", len(missed)))
+		lines = append(lines, fmt.Sprintf("Missed questions: %d. synod learn review asks them again.", len(missed)))
 	}
 	return a.printLines(lines...)
 }

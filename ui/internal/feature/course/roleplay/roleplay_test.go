@@ -212,7 +212,7 @@ func TestRepeatedMistakesEndWithTheLesson(t *testing.T) {
 		}
 
 		result := strings.Join(r.Result(), " ")
-		if r.number > longest || !strings.Contains(result, "synod course "+role.lesson) {
+		if r.number > longest || !strings.Contains(result, "synod learn "+role.lesson) {
 			t.Errorf("%s: got %d decisions and %q, want at most %d and the lesson", role.Name, r.number, result, longest)
 		}
 	}

@@ -180,7 +180,7 @@ func (r *Round) Result() []string {
 	if r.hasTooManyMistakes() {
 		advice := fmt.Sprintf("Lesson %s explains these rules.", r.Role.lesson)
 		if !r.InBrowser {
-			advice += " Open it with: synod course " + r.Role.lesson
+			advice += " Open it with: synod learn " + r.Role.lesson
 		}
 		result = append(result, advice)
 	}
