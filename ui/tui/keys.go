@@ -154,7 +154,12 @@ func (a *app) newMenu() *overlay.MainMenu {
 	return menu
 }
 
-func (a *app) showMenu() tea.Cmd { return a.OpenOverlay(a.newMenu()) }
+func (a *app) showMenu() tea.Cmd {
+	if runtime.GOOS != "js" { // a browser has one thread, so the menu itself would have to wait
+		search.Prepare()
+	}
+	return a.OpenOverlay(a.newMenu())
+}
 
 func (a *app) SearchMenu(query string) tea.Cmd {
 	menu := a.newMenu()

@@ -128,10 +128,13 @@ func newDocument(c keymap.Command) textsearch.Document {
 	return d
 }
 
+// Prepare builds the catalogue's index in the background, because that takes too long for one key.
+func Prepare() { go catalog.Search("") }
+
 // rankEntries keeps the catalogue's order, which puts introductions first.
 func rankEntries(query string) (results []Result) {
-	if len(query) < 2 { // the first search takes too long for one key, so it starts while the user types
-		go catalog.Search("")
+	if len(query) < 2 {
+		Prepare()
 		return nil
 	}
 
