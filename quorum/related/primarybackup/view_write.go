@@ -11,6 +11,7 @@ import (
 )
 
 // traceWrite implements [declare.Display.TraceWrite] for an append. It counts the members whose logs have the value.
+// A member that is down counts only until another has replaced it, or a crash would seem to add a copy.
 func (s *settings) traceWrite(w *engine.World, op *engine.Op, _ iter.Seq[*engine.Step]) progress.Write {
 	if op.Name != opAppend {
 		return progress.Write{}
@@ -19,16 +20,20 @@ func (s *settings) traceWrite(w *engine.World, op *engine.Op, _ iter.Seq[*engine
 	write := progress.Write{Status: progress.Undecided, Value: op.Args[0]}
 	conf := w.Node(s.authority).(authority).conf
 	hasValue := func(r record) bool { return r.value == write.Value }
-	isSpreading := false
+	isSpreading, running := false, 0
 	for _, id := range s.members {
 		log, isInSync := w.Node(id).(member).log, conf.inSync&s.setOf(id) != 0
 		if i := slices.IndexFunc(log, hasValue); i >= 0 {
 			write.Copies++
+			if w.Up(id) {
+				running++
+			}
 			write.IsRepeated = write.IsRepeated || (isInSync && slices.ContainsFunc(log[i+1:], hasValue))
 		} else if isInSync && conf.leader != "" && w.Connected(conf.leader, id) { // it is about to get a copy
 			isSpreading = true
 		}
 	}
+	write.Copies = max(running, min(write.Copies, s.copies))
 	if !isSpreading {
 		write.Wanted = min(s.copies, len(s.members))
 	}
