@@ -169,7 +169,7 @@ func (e ending) rewind(p *timeline.Point) ending {
 // describe returns the cell of the ledger. If namesValue is set, the fate begins with the written value.
 func (e ending) describe(namesValue bool) LedgerCell {
 	cell := LedgerCell{Answer: narrate.Clean(e.label()), Fate: e.write.Label, Write: e.write}
-	if e.isRetried {
+	if e.isRetried && e.state != failed && e.state != unanswered { // "failed, retried" would read as a recovery
 		cell.Answer += ", retried"
 	}
 	if namesValue && cell.Fate != "" {

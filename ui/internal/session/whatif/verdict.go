@@ -119,7 +119,7 @@ func (p *runPair) wordHeadline(words wording) string {
 		add(words.sufficientFaults)
 	}
 	if len(worded) > 1 && !hasAvoidedWorse {
-		add("Also, ", worded[1].Clause)
+		add("Also, ", cmp.Or(p.describeLateAnswer(worded[1]), worded[1].Clause))
 	}
 
 	if r := p.findSilentLoss(); r != nil {
@@ -160,6 +160,19 @@ func (p *runPair) describeSameAnswers(words wording) string {
 		return words.subject + " changed no answer so far"
 	}
 	return words.subject + recap.DescribeNoChange(p.with.Chosen)
+}
+
+// describeLateAnswer returns a clause if a statement is about a slower request that also returns something else, which matters
+// more than its delay. Otherwise it returns "", as it does for a read, whose answer is expected to depend on its time.
+func (p *runPair) describeLateAnswer(st recap.Statement) string {
+	w, r := p.changed.World(), p.findCited(st)
+	if st.Kind() != recap.Duration || r == nil || !r.endsDifferently() || r.baseline.value == "" || r.changed.value == "" {
+		return ""
+	}
+	if slices.Contains(recap.FindRequestRow(w, r.call.From).Lists, r.call.Kind) {
+		return ""
+	}
+	return recap.NameRequest(w, r.call) + " returned " + r.changed.value + " instead of " + r.baseline.value
 }
 
 // describeCommonViolation returns a sentence about the worst violation that both runs have, or "".
