@@ -33,8 +33,8 @@ func (s Summary) Explain(f Finding) string {
 	case Blocked:
 		return s.explainBlockage()
 	case Outage:
-		if why, _ := prose.CutSentence(describeQuorum(f.At.State(), outlook.Of(f.At.State()).Capacity)); why != "" {
-			return "At step " + narrate.FormatCount(f.At.Step) + ": " + why
+		if why, _ := prose.CutSentence(explainNoQuorum(f.At.State())); why != "" { // the protocol's words are in the present tense
+			return "At step " + narrate.FormatCount(f.At.Step) + " the reason was “" + strings.TrimSuffix(why, ".") + "”."
 		}
 	case Duplicate:
 		if len(f.Request) > 1 {
@@ -76,6 +76,12 @@ func (s Summary) explainBlockage() string {
 	if report.ReadShortfall != nil && len(hit) > 0 && !slices.ContainsFunc(hit, isWrite) {
 		return describeQuorum(w, report.ReadShortfall)
 	}
+	return explainNoQuorum(w)
+}
+
+// explainNoQuorum returns the protocol's sentences on why w has no quorum.
+func explainNoQuorum(w *engine.World) string {
+	report := outlook.Of(w)
 	if report.KeysWithoutQuorum != nil { // the first sentence names them
 		return describeQuorum(w, report.Capacity[1:])
 	}

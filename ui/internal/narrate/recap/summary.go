@@ -10,7 +10,7 @@ import (
 	"synod/ui/internal/narrate/delay"
 )
 
-// Kind is what a finding is about. The kinds are in the order of their severity.
+// Kind is what a finding is about. The kinds are in the order of their severity, in which safety comes before liveness.
 type Kind uint8
 
 // The kinds.
@@ -20,12 +20,12 @@ const (
 	LostWrite                   // a committed entry or an acknowledged value is on no node
 	StaleRead                   // a response that a property would rule out, if the run promised it
 	Duplicate                   // a log has the value of one request more than once
+	Unprotected                 // a later request can overturn the chosen value
+	LesserViolation             // of another guarantee, or one that the run has got over; Subject is its ID
 	Blocked                     // the cluster or a key has no quorum at the end
 	Outage                      // it had none for Size seconds, in periods that are over
 	Failed                      // the last attempt at a request has ended without success
 	Waiting                     // a request is being retried, or a fault holds it up
-	Unprotected                 // a later request can overturn the chosen value
-	LesserViolation             // of another guarantee, or one that the run has got over; Subject is its ID
 	Overwritten                 // a concurrent write has displaced an acknowledged value; Subject is the key, as below
 	Split                       // the sides of a partition hold different values
 	Siblings                    // a replica keeps concurrent values

@@ -112,7 +112,9 @@ func (a *audit) checkComparison(c *whatif.Comparison) {
 	isUnanswered := func(row whatif.LedgerRow) bool {
 		return strings.HasPrefix(row.Cells[0].Answer, "→") && regexp.MustCompile(`^(failed|no result|blocked)`).MatchString(row.Cells[1].Answer)
 	}
-	isAboutRequest := func(f recap.Finding) bool { return f.Kind <= recap.Waiting || f.Kind == recap.Retried }
+	isAboutRequest := func(f recap.Finding) bool {
+		return f.Kind <= recap.Duplicate || (f.Kind >= recap.Blocked && f.Kind <= recap.Waiting) || f.Kind == recap.Retried
+	}
 	if slices.ContainsFunc(c.LedgerAt(len(c.Steps)-1).Rows, isUnanswered) && !slices.ContainsFunc(c.Findings, isAboutRequest) {
 		a.broken[isComplete] = "the comparison omits a request without an answer"
 	}

@@ -49,6 +49,8 @@ func TestHeadlineLeadsWithTheWorstDamage(t *testing.T) {
 		{"a single copy", "kafka steady=true", 3, "10s; crash R2; crash R3; 40s", "is on only 1 of its 3 replicas.", "nothing new"},
 		{"a new lease", "etcd", 5173, "20.9s; partition S3 c2; 14.9s; heal; 4s", "c2's lock(door) got no result, but succeeded when retried.", "failed"},
 		{"one of several reads", "raft", 6177, "24.6s; crash c1; 24.4s", "c1's 3rd read() got no result.", "retried"},
+		{"a late answer", "zookeeper", 8812, "12s; crash p1; 20s; restart p1; 10s", "unlock() returned no-node instead of deleted.", "longer"},
+		{"a hazard", "paxos -persist-vote", 41, "20s; crash A1; crash A2; 5s; restart A1; restart A2", "survives only on A3", "faults, the"},
 		{"an adoption", "paxos", 579, "600ms; crash A3", "fig is chosen instead of pear. A promise reported a vote for fig, so P1 adopted it", "Either"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -59,6 +61,23 @@ func TestHeadlineLeadsWithTheWorstDamage(t *testing.T) {
 				t.Errorf("got %q, want %q and no %q", text, c.want, c.unwanted)
 			}
 		})
+	}
+}
+
+func TestLedgerDoesNotMakeAFaultLookGood(t *testing.T) {
+	for _, c := range []struct {
+		config                   string
+		seed                     uint64
+		commands, want, unwanted string
+	}{
+		{"hdfs", 79, "7s; crash DN2; 22s", "has 3 copies", "4 copies"},
+		{"cassandra", 71, "6s; crash B; crash E; 20s", "with them: failed", "retried"},
+	} {
+		s := play(t, c.config, c.seed)
+		do(t, s, c.commands)
+		if got := readPage(s.Inquiry.CompareWithoutFaults()); !strings.Contains(got, c.want) || strings.Contains(got, c.unwanted) {
+			t.Errorf("%s: got %q, want %q and no %q", c.config, got, c.want, c.unwanted)
+		}
 	}
 }
 

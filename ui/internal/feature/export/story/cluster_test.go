@@ -95,10 +95,10 @@ func TestClosingOfALogSaysWhatCameOfAFault(t *testing.T) {
 		{"raft", "partition OLD; 25s", "The former leader S1 has not stepped down."},
 		{"multi-paxos", "partition OLD; 25s", "The former leader S1 has not stepped down."},
 		{"raft pre-vote=true", "partition S2; 30s; heal; 30s", "✓ No request failed."},
-		{"multi-paxos", "crash OLD; 30s", "S2 took over. Cause: S1 crashed. No request failed."},
+		{"multi-paxos", "crash OLD; 30s", "S2 took over. Cause: S1 crashed. No request failed, but clients timed out "},
 		{"multi-paxos", "partition OLD; 25s", "The leader S2 reaches a majority (S2, S3)"},
 		{"multi-paxos", paxosWrite + "; call c2 put x fig9 via NEW; 8s", "c1's put(x, plum9) is still waiting. Cause: S1 and c1 were cut off."},
-		{"multi-paxos", paxosWrite + "; call c2 put x fig9 via NEW; 8s; heal; 30s", "No request failed."},
+		{"multi-paxos", paxosWrite + "; call c2 put x fig9 via NEW; 8s; heal; 30s", "No request failed, but clients timed out 8 times."},
 
 		{"multi-paxos", "clients off; 12s; crash S3; call c1 cas x nothing9 fig9 via OLD; 8s", "c1's cas(x, nothing9, fig9) failed. Fault: S3 crashed."},
 		{"raft", "crash OLD; 30s; clients off; 12s; partition c1; call c1 append fig9 via NEW", "c1's append(fig9) is still waiting."},
@@ -147,7 +147,19 @@ func TestClosingDoesNotMislead(t *testing.T) {
 		},
 		"one reason for many failures": {
 			"quorum", 9, "10s; crash dev2; crash dev3; 60s; restart dev2; restart dev3; 20s",
-			"The cluster was blocked for 60 s. Cause: B and C crashed and restarted. At step 13: Only A is up, and W = 2.", ". B crashed before",
+			"The cluster was blocked for 60 s. Cause: B and C crashed and restarted. At step 13 the reason was “Only A is up, and W = 2”.",
+			". B crashed before",
+		},
+		"a failure before an outage": {
+			"quorum", 3, "clients off; partition c1; call c1 get k via dev1; 15s; heal; crash dev2; crash dev3; 5s; restart dev2",
+			"c1's get(k) failed. The request to A was lost, because the link from c1 to A was cut.", "✓",
+		},
+		"a violation that no client notices": {
+			"write-all stale=empty", 41, "20s; crash R1; 25s; restart R1; 30s", "✗ R1 has lost pear, tea, which it knew to be committed", "✓",
+		},
+		"a hazard after an outage": {
+			"paxos -persist-vote", 41, "20s; crash A1; crash A2; 5s; restart A1; restart A2; 10s",
+			"fig survives only on A3, so a quorum can miss it and choose a second value. The cluster was blocked for 5 s.", "★",
 		},
 		"an election prolongs an outage": {
 			"raft", 3, "10s; crash S1; crash S2; crash S3; 40.7s; restart S2; 40s", "The cluster was blocked for 40 s.", "41 s",
@@ -199,7 +211,7 @@ func TestClosingDoesNotMislead(t *testing.T) {
 		},
 		"a key without a quorum": {
 			"quorum nodes=5", 3, "clients off; call c1 put door red via dev1; 10s; crash dev1; crash dev5; 2s",
-			"door has no quorum. Cause: A and E crashed. Of the replicas of door, only D is up", "No request",
+			"door has no quorum, but lunch would have one. Cause: A and E crashed. Of the replicas of door, only D is up", "No request",
 		},
 		"a violation that needs no fault": {
 			"paxos -adopt-highest-vote", 3, "clients off; crash L1; call P1 propose oak; 15s; call P2 propose elm; 15s",
@@ -207,7 +219,8 @@ func TestClosingDoesNotMislead(t *testing.T) {
 		},
 		"a request that fails twice": {
 			"quorum", 3, "clients off; partition dev1 c1; call c1 get k via dev1; 15s; call c1 get k via dev2; 15s; heal",
-			"c1's get(k) failed. Cause: A and c1 were cut off for a while. A gives up on c1's get, with 1 of the R = 2 replies that it needs.", "was lost",
+			"c1's get(k) failed twice. Cause: A and c1 were cut off for a while. A gives up on c1's get, with 1 of the R = 2 replies that it needs.",
+			"was lost",
 		},
 		"an error is an answer": {
 			"quorum", 3, "clients off; partition dev1 c1; call c1 put k oak via dev1; 15s; heal", "c1's put(k, oak) got no result", "no answer",
@@ -367,7 +380,8 @@ func TestClosingOfALogLeadsWithItsLostEntries(t *testing.T) {
 	disturb(t, s, "crash R1 lose=disk; crash R2 lose=disk; crash R3 lose=disk; 5s")
 	_, c, _ := Animate(replayOf(t, recordingOf(t, s)), true)
 	expectText(t, c.Headline, "✗ pear and soup were committed, but are lost.", "blocked")
-	expectText(t, c.Text(), "R1 counts as in the ISR, but lacks", "Other fault")
+	expectText(t, c.Headline, "R1 counts as in the ISR, but lacks", "Fault")
+	expectText(t, c.Text(), "Cause: ", "Other fault")
 }
 
 func TestPageAndReplayOfALogHaveOneClosing(t *testing.T) {

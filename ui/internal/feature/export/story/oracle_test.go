@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"synod/engine"
-	"synod/engine/declare/checkplan"
 	"synod/engine/declare/progress"
 	"synod/engine/script"
 	"synod/engine/timeline"
@@ -360,6 +359,16 @@ func choiceClaims() []claim {
 func requestClaims() []claim {
 	return []claim{
 		{`(✓ )?No request failed\.`, func(o *oracle, _ []string) bool { return len(o.listFailures()) == 0 && o.w.History().Last() != nil }},
+		{`(✓ )?No request failed, but clients timed out ` + times + `\.`, func(o *oracle, m []string) bool {
+			isOther := func(p *timeline.Point) bool {
+				c := p.Choice
+				return c.Verb != engine.FireTimer || !o.w.System().Role(c.From).Client || p.Parent.State().History().Pending(c.From) == nil
+			}
+			return len(o.listFailures()) == 0 && number(m[2]) > 0 && number(m[2]) <= len(slices.DeleteFunc(slices.Clone(o.end.Line()), isOther))
+		}},
+		{request + ` failed ` + times + `(, .+|)\.`, func(o *oracle, m []string) bool {
+			return len(o.listOps(m[1], engine.Failed)) >= number(m[2]) && o.isTrue(m[1]+" failed"+m[3]+".")
+		}},
 		{`No request has been made\.`, func(o *oracle, _ []string) bool { return len(o.w.History().Ops()) == 0 }},
 		{`No request has ended yet\.`, func(o *oracle, _ []string) bool { return o.w.History().Last() == nil && o.w.History().Len() > 0 }},
 		{`(\d+) requests? succeeded\.`, func(o *oracle, m []string) bool { return number(m[1]) == len(o.listOps("", engine.OK)) }},
@@ -453,7 +462,17 @@ func (o *oracle) hasSequel(op *engine.Op, words string) bool {
 
 	value := findWrittenValue(op)
 	if copies := regexp.MustCompile(`^\w+ ` + value + ` has (\d+|no) cop`).FindStringSubmatch(words); copies != nil {
-		return o.countHolders(value) == number(copies[1])
+		const pipeline = 3 // a crashed node that has been replaced does not count
+		hasCrashed := func(n engine.NodeSpec) bool {
+			return !o.w.Up(n.ID) && slices.Contains(listLoggedWords(o.w, n.ID), value)
+		}
+		holders := o.countHolders(value)
+		for _, n := range o.w.System().Nodes() {
+			if holders > pipeline && hasCrashed(n) {
+				holders--
+			}
+		}
+		return holders == number(copies[1])
 	}
 	reach := regexp.MustCompile(`^but ` + value + ` (?:reached|is left on|is a sibling on|is on) (\d+) of`).FindStringSubmatch(words)
 	holders, _ := listFacts(o.w, "took", func(f engine.Fact) bool { return slices.Contains(wordPattern.FindAllString(f.Value, -1), value) })
@@ -503,7 +522,9 @@ func clusterClaims() []claim {
 		{`[Nn]ew requests have no quorum\.`, func(o *oracle, _ []string) bool { return lacksQuorum(o.w) }},
 		{`(.+) ha(?:s|ve) no quorum\.`, func(o *oracle, m []string) bool { return areSame(splitList(m[1]), outlook.Of(o.w).KeysWithoutQuorum) }},
 		{`(?:[Tt]he cluster was blocked|Some requests had no quorum) for (\d+) s\.`, (*oracle).hasOutage},
-		{`At step (\d+): (.+)`, func(o *oracle, m []string) bool { return isCapacityOf(o.end.Line()[number(m[1])].State(), m[2]) }},
+		{`At step (\d+) the reason was “(.+)”\.`, func(o *oracle, m []string) bool {
+			return isCapacityOf(o.end.Line()[number(m[1])].State(), m[2]+".")
+		}},
 		{`(?:Only )?([\w ,]+?) (?:is|are) up, (?:and|which) .+`, func(o *oracle, m []string) bool {
 			return isCapacityOf(o.w, m[0]) && !slices.ContainsFunc(splitList(m[1]), func(name string) bool { return len(name) < 5 && !slices.Contains(o.listUp(), name) })
 		}},
@@ -638,21 +659,20 @@ func (o *oracle) check(t *testing.T) {
 
 	isRed := c.Ink == canvas.Danger
 	isFull := len(c.Statements) >= maxStatements
-	isHarm := func(i int) bool {
-		return checkplan.IsHarm(o.w.System(), &o.w.System().Properties()[i]) && outlook.FindRecovery(o.end, i).Text == ""
+	isViolationInHeadline := func(st recap.Statement) bool { // a small window leaves out anything else
+		return st.Findings[0].IsViolation() && strings.Contains(c.Headline, narrate.Clean(st.Sentence()))
 	}
 	isLost := func(value string) bool {
 		return o.isChosen(value) && !strings.Contains(whole, value) && !strings.Contains(whole, " more were")
 	}
 	for omission, isOmitted := range map[string]bool{
-		"a violation":        violations != nil && !slices.ContainsFunc(c.Statements, func(st recap.Statement) bool { return st.Findings[0].IsViolation() }),
-		"the colour of harm": !isRed && slices.ContainsFunc(violations, isHarm),
-		"a blocked request":  c.Ink == canvas.Good && (hasBlockage(o.w) || !o.finishesOpenRequests()),
-		"a stuck request":    strings.Contains(c.Headline, "took over") && !o.finishesOpenRequests(),
-		"a blockage":         !isRed && hasBlockage(o.w) && !strings.Contains(c.Headline, "is blocked"),
-		"a failure":          !isFull && len(o.listFailures()) > 0 && !regexp.MustCompile(`(\)|requests?|at \w+) (failed|got no result|ha\w+ not succeeded|succeeded only)`).MatchString(whole),
-		"a lost entry":       hasClients(o.w.System()) && slices.ContainsFunc(o.listDiscardedValues(), isLost),
-		"a second holder":    violations == nil && o.hasSecondHolder() && !strings.Contains(c.Headline, "wrongly"),
+		"a violation":       violations != nil && (!isRed || !slices.ContainsFunc(c.Statements, isViolationInHeadline)),
+		"a blocked request": c.Ink == canvas.Good && (hasBlockage(o.w) || !o.finishesOpenRequests()),
+		"a stuck request":   strings.Contains(c.Headline, "took over") && !o.finishesOpenRequests(),
+		"a blockage":        !isRed && hasBlockage(o.w) && !strings.Contains(c.Headline, "is blocked"),
+		"a failure":         !isFull && len(o.listFailures()) > 0 && !regexp.MustCompile(`(\)|requests?|at \w+) (failed|got no result|ha\w+ not succeeded|succeeded only)`).MatchString(whole),
+		"a lost entry":      hasClients(o.w.System()) && slices.ContainsFunc(o.listDiscardedValues(), isLost),
+		"a second holder":   violations == nil && o.hasSecondHolder() && !strings.Contains(c.Headline, "wrongly"),
 	} {
 		if isOmitted {
 			t.Errorf("the closing %q at step %d leaves out %s", whole, o.end.Step, omission)

@@ -75,7 +75,7 @@ func conclude(session *session.Session, begin int, end *timeline.Point, recordin
 	departures := prose.FormatEach(network.Departures(e.w.System()), func(d network.StatusItem) string {
 		return "(" + narrate.Capitalize(d.Long.String()) + ".)"
 	})
-	if e.Ink == canvas.Danger || e.summary.Has(recap.LesserViolation) { // or the faults would seem to break the protocol itself
+	if e.Ink == canvas.Danger { // or the faults would seem to break the protocol itself
 		e.reasons = append(departures, e.reasons...)
 	} else if e.cause == nil && e.Ink != canvas.Good { // beside a proven cause, a setting would pass for another
 		e.addReasons(departures...)
@@ -133,8 +133,9 @@ func (e *ending) closeOnFindings() {
 	e.Headline, e.Picture = worst.Sentence(), e.drawFinding(first)
 
 	isConsensus := recap.IsSingleValueConsensus(e.w.System())
+	capacity, _ := prose.CutSentence(recap.DescribeCapacity(e.w))
 	switch {
-	case first.Kind <= recap.Duplicate, first.IsViolation(), first.Kind == recap.Overwritten:
+	case first.Kind <= recap.Duplicate, first.Kind == recap.Overwritten, e.summary.Has(recap.LesserViolation):
 		e.Ink, e.Headline = canvas.Danger, "✗ "+e.Headline
 	case isConsensus && e.summary.Chosen == nil:
 		e.Headline = "Nothing is chosen, and " + worst.Clause + "."
@@ -143,15 +144,19 @@ func (e *ending) closeOnFindings() {
 		e.Headline = recap.DescribeChosen(e.summary.Chosen) + "; " + worst.Clause + "."
 	case isConsensus:
 		e.Headline = recap.DescribeChosen(e.summary.Chosen) + ", but " + worst.Clause + "."
+	case first.Kind == recap.Blocked && strings.HasPrefix(capacity, worst.Clause): // it may go on with a key that has a quorum
+		e.Headline = capacity
 	}
 
 	e.findCause(worst)
 	e.addReasons(e.describeLaterRead(first))
-	if why := e.summary.Explain(first); !e.isExplainedByPicture() {
+	if why := e.summary.Explain(first); first.Kind == recap.Unprotected || !e.isExplainedByPicture() { // a history shows only the past
 		e.addReasons(e.removeEcho(why))
 	}
 	e.addReasons(e.describeOtherChoice())
-	e.addReasons(prose.FormatEach(e.Statements[1:], recap.Statement.Sentence)...)
+	for _, st := range e.Statements[1:] {
+		e.addStatement(st, first)
+	}
 	e.addReasons(e.describeFormerLeader())
 
 	if e.Ink == canvas.Danger || first.Kind == recap.Blocked {
@@ -161,6 +166,20 @@ func (e *ending) closeOnFindings() {
 		e.addReasons(e.describeResult())
 	}
 	e.addReasons(e.describeCapacity())
+}
+
+// addStatement adds a statement that is less severe than the headline's finding.
+func (e *ending) addStatement(st recap.Statement, worst recap.Finding) {
+	f := st.Findings[0]
+	isDrawnFailure := f.Kind == recap.Failed && worst.Kind == recap.Outage && e.Picture != nil
+	switch {
+	case f.IsViolation() && !worst.IsViolation(): // the status line marks it, and a reason may be left out
+		e.Headline = joinSentences(e.Headline, st.Sentence())
+	case isDrawnFailure && e.findResponse(f.Request[0]).Step < worst.At.Step: // the outage does not explain it
+		e.addReasons(st.Sentence(), e.summary.Explain(f))
+	default:
+		e.addReasons(st.Sentence())
+	}
 }
 
 // describeResult returns a sentence on what the run has achieved.
@@ -181,10 +200,25 @@ func (e *ending) describeResult() string {
 		return "No request has ended yet."
 	case e.failed == nil && e.begin > 0:
 		return "No request failed" + inTrim
+	case e.failed == nil && e.countTimeouts() > 0:
+		return "No request failed, but clients timed out " + narrate.FormatTimes(e.countTimeouts()) + "."
 	case e.failed == nil:
 		return "No request failed."
 	}
 	return prose.Count(e.summary.Succeeded, "request", "requests") + " succeeded."
+}
+
+// countTimeouts returns how often clients have waited in vain for an answer. A timer without a bar is routine.
+func (e *ending) countTimeouts() (n int) {
+	sys := e.w.System()
+	for _, p := range e.line {
+		c := p.Choice
+		isTimeout := c.Verb == engine.FireTimer && sys.Role(c.From).Client && sys.Role(c.From).Timer(c.Kind).Bar
+		if isTimeout && p.Parent.State().History().Pending(c.From) != nil {
+			n++
+		}
+	}
+	return n
 }
 
 // describeLaterRead returns a sentence if a finding is about the only request that has failed, and a read in the picture has
