@@ -176,6 +176,10 @@ func (h *historyTrial) beginRun(isResumed bool) {
 	h.current = s
 	before := h.model
 	h.model.begin(contentOf(s.History.Opened()), contentOf(s.History.Doc()), s.Script.BuiltIn)
+	isUsersDelay := func(e script.Entry) bool { return e.Kind == script.Delay && e.Author == script.You }
+	if saved := s.History.Opened().SavedPosition(); slices.ContainsFunc(saved.Pending, isUsersDelay) { // the next step may redo one
+		h.model.actedAt[pathOf(saved.At)] = maps.Clone(h.model.fates)
+	}
 	if !isResumed {
 		return
 	}
