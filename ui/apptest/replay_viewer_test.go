@@ -582,6 +582,15 @@ func TestLookingAtTheRecordingOfAScenarioLeavesNoCopy(t *testing.T) {
 	}
 }
 
+func TestLookAtTheEndOfAScenarioLeavesNoRecording(t *testing.T) {
+	useTempDataFolder(t)
+	preset, _ := presets.Find("stale-read")
+	p := start(t, 80, 24, Options{Open: preset.Script, Name: preset.Name}).press("G").expect("step 15 of 15")
+	if files := p.quitAndCountFiles(); files != 0 {
+		t.Errorf("looking has left %d files, want none", files)
+	}
+}
+
 func TestViewerPlaysTheKeptStepsAfterAnUndoHasDiscardedTheTrim(t *testing.T) {
 	a := newAuthor(t, "multi-paxos")
 	a.stepTo(3).toggle("S3")

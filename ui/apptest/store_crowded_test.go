@@ -136,3 +136,7 @@ func TestNoMessageOrTimerIsOnAWall(t *testing.T) {
 		}
 	})
 }
+
+func TestNoRoleIsNamedInTheColumnOfSides(t *testing.T) {
+	openPresetWith(t, 80, 24, "sloppy-quorum", Options{At: "9", NoRecord: true}).expect("✂ side 2").expectNot("CLIENT")
+}

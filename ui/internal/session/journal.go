@@ -170,6 +170,13 @@ func (j *Journal) ensureFileForProgress() {
 	}
 }
 
+// RecordOnDemand sets OnDemand until restore is called.
+func (j *Journal) RecordOnDemand() (restore func()) {
+	was := j.OnDemand
+	j.OnDemand = true
+	return func() { j.OnDemand = was }
+}
+
 // TakeSaveNotice returns a message, once, if saving has failed or recovered. Otherwise
 // it returns "".
 func (j *Journal) TakeSaveNotice() string {
@@ -199,7 +206,7 @@ func (j *Journal) Close() *SaveError {
 		return nil
 	}
 	end := script.End()
-	_, _ = j.Write([]byte(end.String() + "\n")) // j.Wrong has any error
+	_, _ = j.Write([]byte(end.String() + "\n")) // j.WriteErr has any error
 	j.retrySync()
 	err := j.WriteErr
 	if j.part == len(j.partEnds) {

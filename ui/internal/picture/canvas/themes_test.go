@@ -112,6 +112,9 @@ func TestThemesHaveContrast(t *testing.T) {
 			if c := contrastRatio(theme.colours[s], theme.Background()); c < 4.5 {
 				t.Errorf("%s: %s has a contrast of %.1f:1, want at least 4.5:1", name, roleNames[s-1], c)
 			}
+			if c := contrastRatio(theme.colours[s], theme.shade); c < 3.85 {
+				t.Errorf("%s: shaded %s has a contrast of %.1f:1, want at least 3.9:1", name, roleNames[s-1], c)
+			}
 		}
 	}
 }
