@@ -232,7 +232,7 @@ func TestViewerDoesNotFollowTheAuthorToTheSavedPosition(t *testing.T) {
 	}
 	expectJump("cast", false)
 	expectJump("html", false)
-	expectJump("txt", true)
+	expectJump("txt", false)
 	if page, err := clip.ForPage(entryOf(t, lecture, readFile(t, lecture)).Script); err != nil || page.CutOff() || strings.Count(page.Print(), "\nback ") != 1 {
 		t.Errorf("got this script for the site's page, want a complete one without the final jump:\n%s", page.Print())
 	}

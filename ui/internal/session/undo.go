@@ -34,6 +34,8 @@ func (s *Session) Undo() string {
 	if kind := last.Noun; kind == "" { // otherwise a word such as "drop" or "request"
 		return msgNothingToUndo
 	}
+
+	pending := s.Inputs.PendingAt(s.Timeline.Cursor()).Lines // a later ending of a recording may replace them
 	s.revealRecording()
 	next, _ := s.History.Next()
 	if last.IsDelay() && last.StepAfterDelay == nil && next.Visit != nil && slices.ContainsFunc(next.Inputs, isUsersDelay) {
@@ -51,7 +53,7 @@ func (s *Session) Undo() string {
 		// A delay takes no step of its own. It happens at one point, and is stored in the next step, if any.
 		delayedAt := last.Fault
 		description = whatif.DescribeDelay(delayedAt.State(), last.Delay)
-		isBackOnScript = s.undoDelay(last.StepAfterDelay)
+		isBackOnScript = s.undoDelay(pending, last.StepAfterDelay)
 	case last.Point != nil: // a fault or a request that has taken a step
 		description = whatif.Describe(last.Point.Parent.State(), last.Point.Choice)
 		isBackOnScript = s.undoStep(last.Point)
@@ -84,10 +86,9 @@ func (s *Session) undoQueuedRequest() {
 }
 
 // undoDelay takes back the user's latest delay of a message, which must exist, and all steps since. stepAfter is the
-// first of those steps, or nil if there is none. It reports whether the run follows the script again.
-func (s *Session) undoDelay(stepAfter *timeline.Point) bool {
+// first of those steps. If it is nil, the delay is among the lines. It reports whether the run follows the script again.
+func (s *Session) undoDelay(lines []script.Entry, stepAfter *timeline.Point) bool {
 	// A delay is not a step. It is stored at the cursor until the next step is taken, and from then on with that step.
-	lines := s.Inputs.PendingAt(s.Timeline.Cursor()).Lines
 	if stepAfter != nil {
 		lines = s.Inputs.PendingBefore(stepAfter).Lines
 		if s.rewindBefore(stepAfter) {
