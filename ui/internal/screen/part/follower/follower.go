@@ -163,6 +163,8 @@ func (f *Follower) applyPollResults() {
 		isClosed := results[i].Answer > 0
 		if isClosed {
 			f.mirror.Lesson.SettleQuestion(questions[i], cmp.Or(f.votes[results[i].Poll].answer, results[i].Answer))
+		} else if f.lecture.Right[i] != "" { // the presenter asks it again
+			delete(f.mirror.Lesson.Answers, questions[i])
 		}
 	}
 }
