@@ -13,7 +13,7 @@ import (
 // traceWrite implements [declare.Display.TraceWrite] for an append. It counts the members whose logs have the value.
 // A member that is down counts only until another has replaced it, or a crash would seem to add a copy.
 func (s *settings) traceWrite(w *engine.World, op *engine.Op, _ iter.Seq[*engine.Step]) progress.Write {
-	if op.Name != opAppend {
+	if op.Name != opAppend || isSuperseded(w, op) {
 		return progress.Write{}
 	}
 
@@ -50,6 +50,14 @@ func (s *settings) traceWrite(w *engine.World, op *engine.Op, _ iter.Seq[*engine
 	}
 	write.Predicate = "has " + write.Label
 	return write
+}
+
+// isSuperseded reports whether an append has failed, while another of the same value has not. Copies are counted by value,
+// so they would seem to come from the failed one.
+func isSuperseded(w *engine.World, op *engine.Op) bool {
+	return op.Outcome == engine.Failed && slices.ContainsFunc(w.History().Ops(), func(other *engine.Op) bool {
+		return other.Name == opAppend && other.Args[0] == op.Args[0] && other.Outcome != engine.Failed
+	})
 }
 
 // mayRetryAfter implements [declare.Role.MayRetryAfter]. A client asks who leads before it tries again. A steady one also

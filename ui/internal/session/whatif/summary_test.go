@@ -1,6 +1,7 @@
 package whatif_test
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -78,6 +79,23 @@ func TestLedgerDoesNotMakeAFaultLookGood(t *testing.T) {
 		if got := readPage(s.Inquiry.CompareWithoutFaults()); !strings.Contains(got, c.want) || strings.Contains(got, c.unwanted) {
 			t.Errorf("%s: got %q, want %q and no %q", c.config, got, c.want, c.unwanted)
 		}
+	}
+}
+
+// The script's first append of milk is refused, and its second succeeds.
+func TestFailedRequestLacksTheCopiesOfItsRetry(t *testing.T) {
+	s := openScenario(t, "fenced-leader", "7")
+	do(t, s, "crash R2")
+	c := s.Inquiry.CompareWithoutFaults()
+
+	copies := map[string]int{}
+	for _, row := range c.LedgerAt(len(c.Steps) - 1).Rows {
+		if cell := row.Cells[0]; row.Request == "c1's append(milk)" {
+			copies[cell.Answer] = cell.Write.Copies
+		}
+	}
+	if want := map[string]int{"failed": 0, "→ ok": 3}; !maps.Equal(copies, want) {
+		t.Errorf("got the copies %v, want %v", copies, want)
 	}
 }
 
