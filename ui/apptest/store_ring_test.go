@@ -46,7 +46,7 @@ func TestPutsOnBothSidesOfAPartitionBecomeSiblings(t *testing.T) {
 
 func TestTwoCrashesStopOneKeyButNotAnother(t *testing.T) {
 	withSmallCluster(t, "quorum nodes=5", manualClients(), func(p *program) {
-		p.press("x", "2", "x", "3").waitFor("lunch has no quorum, but dinner has one.").expectStatus("no quorum for lunch").expectNot("blocked")
+		p.press("x", "2", "x", "3").waitFor("lunch has no quorum.").expectStatus("no quorum for lunch").expectNot("blocked")
 		p.sendSuggested(c1Put, "c1 put lunch pear via D").waitFor("D gives up on the put(lunch, pear)").wait(10 * time.Second)
 		p.sendSuggested(c1Get, "c1 get lunch via").waitFor("gives up on c1's get of lunch").wait(10 * time.Second)
 

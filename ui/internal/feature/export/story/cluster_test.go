@@ -211,7 +211,7 @@ func TestClosingDoesNotMislead(t *testing.T) {
 		},
 		"a key without a quorum": {
 			"quorum nodes=5", 3, "clients off; call c1 put door red via dev1; 10s; crash dev1; crash dev5; 2s",
-			"door has no quorum, but lunch has one. Cause: A and E crashed. Of the replicas of door, only D is up", "No request",
+			"door has no quorum. Cause: A and E crashed. Of the replicas of door, only D is up", "No request",
 		},
 		"a violation that needs no fault": {
 			"paxos -adopt-highest-vote", 3, "clients off; crash L1; call P1 propose oak; 15s; call P2 propose elm; 15s",
