@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/paxos/internal/card"
 	"synod/paxos/members"
 )
@@ -133,11 +134,13 @@ func (co coordinator) onPromise(from engine.NodeID, m promise, fx *engine.Effect
 	}
 	co.replies |= who
 	co.reports = co.reports.add(who, m.Voted)
-	switch count := members.Count(co.replies, co.c.classicQuorum); {
+	switch {
 	case !co.c.classicQuorum.Has(co.replies):
+		count := members.Count(co.replies, co.c.classicQuorum)
 		fx.Why("count-promise", count, m.N.String(), members.SaidText(co.c.formatTallies(co.reports.tallies)))
 		return co
 	case co.c.waitForMore:
+		count := prose.Count(co.replies.Size(), "promise", "promises")
 		fx.Why("wait-for-more", count, m.N.String(), members.SaidText(co.c.formatTallies(co.reports.tallies)))
 		fx.Arm(chooseTimer)
 		return co

@@ -86,6 +86,19 @@ func TestPaxosExamples(t *testing.T) {
 	})
 }
 
+func TestPromisesBeyondAQuorumAreNoFraction(t *testing.T) {
+	checkExamples(t, "fast-paxos", []example{
+		{"all promise", setup{Settings: "acceptors=4 wait=true"}, "fire C1 recover; deliver", "C1 has 4 promises for", ": 4 of 3"},
+	})
+}
+
+func TestEmptyLogIsPartOfItsSentence(t *testing.T) {
+	checkExamples(t, "write-all", []example{
+		{"a crash", setup{}, "crash R1", "holds nothing.", ": nothing."},
+		{"a lost disk", setup{}, "crash R1 lose=disk", "held nothing.", ": nothing."},
+	})
+}
+
 // With four nodes, lunch is on dev2, dev3 and dev4. With five, it is on the same, and dinner is on dev3, dev4 and dev5.
 func TestStoreExamplesOnARing(t *testing.T) {
 	const put, get = "call c1 put lunch a via dev2", "call c1 get lunch via dev2"

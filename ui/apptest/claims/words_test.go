@@ -200,7 +200,7 @@ func TestValuesAndNodesOfTheSameNameAreToldApart(t *testing.T) {
 		{"protocol: multi-paxos\nstart: [A1 voted 1 1.S1 c9.1 put seat A3]\n---\nfire S2 lead\ndeliver S2>A1 prepare", "'put seat A3'"},
 		{hosts + "---\ncall P1 propose A2\nuntil chosen() != \"\"", "S1 and S2"},
 		{"protocol: multi-paxos\n---\nfire S1 lead\ndeliver all\ndeliver all\ncall c1 put seat A2\ncrash S3", "a majority (S1, S2)"},
-		{"protocol: write-all\nlabels: hdfs\n---\ncall c1 append R2\ndeliver c1>R1 append\ncrash R1", "safe on disk: R2."},
+		{"protocol: write-all\nlabels: hdfs\n---\ncall c1 append R2\ndeliver c1>R1 append\ncrash R1", "on disk holds R2."},
 	} {
 		if got := screenAtEnd(t, c.source); !strings.Contains(got, c.want) {
 			t.Errorf("%s\ngot\n%s\nwant %q in it", c.source, got, c.want)
