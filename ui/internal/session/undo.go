@@ -35,14 +35,15 @@ func (s *Session) Undo() string {
 		return msgNothingToUndo
 	}
 
-	pending := s.Inputs.PendingAt(s.Timeline.Cursor()).Lines // a later ending of a recording may replace them
+	// The rest of a recording may replace the inputs at the cursor, so they are read together with the intervention.
+	pending := s.Inputs.PendingAt(s.Timeline.Cursor()).Lines
 	s.revealRecording()
 	next, _ := s.History.Next()
 	if last.IsDelay() && last.StepAfterDelay == nil && next.Visit != nil && slices.ContainsFunc(next.Inputs, isUsersDelay) {
 		s.playAhead(s.Timeline.Cursor().Step + 1)
 	}
 	if revealed := s.LastIntervention(); !last.IsDelay() || revealed.Delay == last.Delay { // the next step may have that delay
-		last = revealed
+		last, pending = revealed, s.Inputs.PendingAt(s.Timeline.Cursor()).Lines
 	}
 
 	hadTrim := s.History.Doc().Trim().Through != nil
