@@ -118,7 +118,7 @@ func TestNoteBeforeTheForkLeavesTheEndOfTheFileAlone(t *testing.T) {
 		for _, layout := range []string{"", "presenter"} {
 			p := openEndings(t, text, layout).pressUntil("right", "Trunk1").press(`"`).submit(" More.")
 			copied, err := p.session().Journal.Snapshot()
-			if err != nil || !strings.HasSuffix(copied.Print(), "> Cnote4.\n") {
+			if err != nil || !strings.HasSuffix(copied.Print(), "> Cnote4.\n# the end of the recording\n") {
 				t.Errorf("%s, layout %q: got the copy\n%s\nand %v, want it to stop after the last ending", kind, layout, copied.Print(), err)
 			}
 

@@ -104,7 +104,8 @@ func TestSavedCopyNeverOverwrites(t *testing.T) {
 	p.press("r", "ctrl+u").submit("basic-paxos-phase-by-phase.synod").expect("basic-paxos-phase-by-phase.synod already exists; name a new file").press("esc")
 	p.press("r", "ctrl+u").submit("~/mine.synod").expect("synod replay ~/mine.synod")
 	for _, name := range []string{"basic-paxos-phase-by-phase-2.synod", os.Getenv("HOME") + "/mine.synod"} {
-		if text, err := os.ReadFile(name); err != nil || !strings.HasPrefix(string(text), p.session().Journal.Text()) {
+		_, steps, _ := strings.Cut(p.session().Journal.Text(), "\n---\n") // only a file's header promises the end mark
+		if text, err := os.ReadFile(name); err != nil || steps == "" || !strings.Contains(string(text), "\n---\n"+steps) {
 			t.Errorf("%s = %q, %v; want the recording, then the rest of the script", name, text, err)
 		}
 	}
