@@ -114,7 +114,7 @@ func TestExpressionErrors(t *testing.T) {
 		`held("AGREE")`:                 "1: protocol election has no property 'AGREE'; expected one of ONE, SOME",
 		`len(1..1000000) > 3`:           "6: ranges ('..') are not supported; expected a list such as facts(\"chosen\")",
 		`let x = 1; x`:                  "5: declarations are not supported; expected one expression",
-		`now()`:                         "1: unknown name 'now'; expected one of none, one, up or 26 others",
+		`now()`:                         "1: unknown function 'now'; expected one of none, one, up or 26 others",
 		`find([1], # == 1)`:             "1: unknown function 'find'; expected 'field'?",
 		`"a" matches "("`:               "5: error parsing regexp: missing closing ): `(`",
 		nest(4):                         "1: predicates are nested too deeply; expected at most 2 levels",
