@@ -1,3 +1,3 @@
 module lab // the files of a student, and not to be built here
 
-go 1.26
+go 1.27

@@ -3,7 +3,6 @@
 package manual
 
 import (
-	"bytes"
 	"crypto/sha256"
 	_ "embed" // for go:embed
 	"encoding/base64"
@@ -14,10 +13,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/parser"
-	renderer "github.com/yuin/goldmark/renderer/html"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	renderer "github.com/yuin/goldmark/v2/renderer/html"
 
 	"synod/docs"
 	"synod/presets"
@@ -66,19 +64,27 @@ func pageTitle(text string) string {
 	return html.EscapeString(strings.TrimPrefix(first, "# "))
 }
 
-var markdown = goldmark.New(
-	goldmark.WithExtensions(extension.Table),
-	goldmark.WithParserOptions(parser.WithAutoHeadingID()),
-	goldmark.WithRendererOptions(renderer.WithUnsafe()), // the input is trusted: it is the embedded manual
+var (
+	manualParser   = parser.New(parser.WithExtensions(extension.NewTableParser()), parser.WithAutoHeadingID())
+	manualRenderer = renderer.New(
+		renderer.WithExtensions(extension.NewTableHTMLRenderer()),
+		renderer.WithUnsafe(), // the input is trusted: it is the embedded manual
+	)
 )
+
+// toHTML converts Markdown to HTML.
+func toHTML(text string, p parser.Parser, r renderer.Renderer) string {
+	var out strings.Builder
+	source := []byte(text)
+	_ = r.Render(&out, source, p.Parse(source)) // writing to a builder cannot fail
+	return out.String()
+}
 
 // renderBody converts a Markdown page to HTML. Links point to the other rendered pages, and the
 // names of playable scenarios become links to the app.
 func renderBody(text string, scenes []string) string {
 	text = generatedBlock.ReplaceAllStringFunc(text, func(block string) string { return renderImage(block, scenes) })
-	var out bytes.Buffer
-	_ = markdown.Convert([]byte(text), &out) // writing to a buffer cannot fail
-	linked := pageLink.ReplaceAllString(out.String(), `<a href="$1.html`)
+	linked := pageLink.ReplaceAllString(toHTML(text, manualParser, manualRenderer), `<a href="$1.html`)
 	linked = repoLink.ReplaceAllString(linked, "$1")
 	return nameMention.ReplaceAllStringFunc(linked, func(text string) string {
 		found := nameMention.FindStringSubmatch(text)

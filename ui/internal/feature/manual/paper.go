@@ -1,7 +1,6 @@
 package manual
 
 import (
-	"bytes"
 	"crypto/sha256"
 	_ "embed" // for go:embed
 	"encoding/base64"
@@ -9,7 +8,8 @@ import (
 	"html"
 	"regexp"
 
-	"github.com/yuin/goldmark"
+	"github.com/yuin/goldmark/v2/parser"
+	renderer "github.com/yuin/goldmark/v2/renderer/html"
 )
 
 //go:embed paper.css
@@ -18,9 +18,8 @@ var paperStyle string
 // Paper renders untrusted Markdown as a self-contained HTML page for printing. pictures maps the
 // image names used in text to SVG documents, which are inlined.
 func Paper(title, text string, pictures map[string]string) string {
-	var body bytes.Buffer
-	_ = goldmark.Convert([]byte(text), &body) // writing to a buffer cannot fail
-	return Sheet(title, srcAttribute.ReplaceAllStringFunc(body.String(), func(src string) string {
+	body := toHTML(text, parser.New(), renderer.New())
+	return Sheet(title, srcAttribute.ReplaceAllStringFunc(body, func(src string) string {
 		svg, known := pictures[srcAttribute.FindStringSubmatch(src)[1]]
 		if !known {
 			return src
