@@ -13,7 +13,7 @@ jobs:
   full:
     name: All checks
     runs-on: ubuntu-latest
-    container: golang:1.26-bookworm # Debian, because Ubuntu's Chromium is a snap
+    container: golang:1.27-bookworm # Debian, because Ubuntu's Chromium is a snap
     timeout-minutes: 240 # a tag runs both scripts
     env:
       SYNOD_NO_SKIP: "1" # a step that cannot run fails the job
@@ -22,7 +22,7 @@ jobs:
         with:
           fetch-depth: 0 # the API is compared with released commits
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - name: Install micromamba, which installs the Python linters and GoReleaser
+      - name: Install micromamba, which installs Node.js 26, the Python linters and GoReleaser
         uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
@@ -43,7 +43,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-go@v7
         with:
-          go-version: 1.26.x
+          go-version: 1.27.x
           check-latest: true
       - run: go test ./...
 
@@ -60,7 +60,7 @@ jobs:
           fetch-depth: 0 # for the changelog
       - uses: actions/setup-go@v7
         with:
-          go-version: 1.26.x
+          go-version: 1.27.x
           check-latest: true
       - uses: goreleaser/goreleaser-action@v7
         with:
