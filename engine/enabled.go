@@ -81,10 +81,8 @@ func (w *World) appendCalls(m *Menu, out []Choice) []Choice {
 }
 
 func appendUnique(out []Choice, c Choice) []Choice {
-	for _, o := range out {
-		if o == c {
-			return out
-		}
+	if slices.Contains(out, c) {
+		return out
 	}
 	return append(out, c)
 }

@@ -151,7 +151,7 @@ func (p *parser) parseClaim(i int) (*Claim, error) {
 		return nil, p.errorf(line, col(rest), "the expression has %d bytes; expected at most %d", len(c.Test), maxExpression)
 	}
 	if steps != "" {
-		for _, s := range strings.Split(steps, " "+wordThen+" ") {
+		for s := range strings.SplitSeq(steps, " "+wordThen+" ") {
 			choice, err := engine.ParseChoice(strings.TrimSpace(s))
 			if err != nil {
 				e := err.(*usertext.SyntaxError)

@@ -134,8 +134,7 @@ func asError(e *Error) error {
 
 // errorText returns the message of err without its position.
 func errorText(err error) string {
-	var e *Error
-	if errors.As(err, &e) {
+	if e, ok := errors.AsType[*Error](err); ok {
 		return e.Problem
 	}
 	return err.Error()

@@ -263,7 +263,7 @@ func TestLanguagePage(t *testing.T) {
 			t.Errorf("the page does not have %s", f)
 		}
 	}
-	for _, l := range strings.Split(page, "\n") {
+	for l := range strings.SplitSeq(page, "\n") {
 		if len([]rune(l)) > 120 {
 			t.Errorf("too long: %s", l)
 		}

@@ -18,7 +18,7 @@ func parse(s string) History {
 	h := History{Initial: map[string]string{"x": "0", "y": "0", "z": "0"}}
 	for client, row := range strings.Split(s, "|") {
 		h.Clients = append(h.Clients, fmt.Sprint("C", client+1))
-		for _, word := range strings.Fields(row) {
+		for word := range strings.FieldsSeq(row) {
 			h.Ops = append(h.Ops, Op{Client: client, Write: word[0] == 'W', Key: word[1:2], Value: word[2:]})
 		}
 	}

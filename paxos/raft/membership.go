@@ -94,7 +94,7 @@ func (c *cluster) formatConfig(config configuration) string {
 
 // parseMembers parses a list such as "S1+S2".
 func (c *cluster) parseMembers(names string) (set sets.Set) {
-	for _, name := range strings.Split(names, "+") {
+	for name := range strings.SplitSeq(names, "+") {
 		set |= c.servers.Bit(engine.NodeID(name))
 	}
 	return set

@@ -3,6 +3,7 @@ package maelstrom
 import (
 	"fmt"
 	"hash/fnv"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -129,10 +130,8 @@ func (m *Memory) parseAtLine(sum uint64, a *Answer, words []string) {
 
 // addAside records that the place sum is a side query of the place parent.
 func (m *Memory) addAside(parent, sum uint64) {
-	for _, known := range m.asides[parent] {
-		if known == sum {
-			return
-		}
+	if slices.Contains(m.asides[parent], sum) {
+		return
 	}
 	m.asides[parent] = append(m.asides[parent], sum)
 }

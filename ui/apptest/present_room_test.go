@@ -78,7 +78,7 @@ func TestNotesFollowTheProjectorBackAndForth(t *testing.T) {
 
 		p.pressUntil("pgdown", "Delta.")
 		expectNotes("> Delta.")
-		for _, key := range strings.Fields("pgup pgup pgup pgdown pgdown pgdown") {
+		for key := range strings.FieldsSeq("pgup pgup pgup pgdown pgdown pgdown") {
 			if shown := regexp.MustCompile(`Alpha|Bravo|Charlie|Delta`).FindString(p.press(key).screenText()); shown != "" {
 				expectNotes("> " + shown)
 			}

@@ -74,7 +74,7 @@ func TestCompletionsFollowTheUsageLine(t *testing.T) {
 			word, _, _ := strings.Cut(strings.TrimSpace(l), "\t")
 			got = append(got, word)
 		}
-		for _, word := range strings.Fields(want) {
+		for word := range strings.FieldsSeq(want) {
 			if !slices.Contains(got, word) {
 				t.Errorf("synod %s<tab>: got %.200q, want %s among them", line, strings.Join(got, " "), word)
 			}

@@ -68,7 +68,7 @@ func (c classroom) handOut(p *pseudoTerminal, keys string) string {
 func (c classroom) expectCrashes(page, want string) {
 	c.Helper()
 	var crashed []string
-	for _, node := range strings.Fields("A1 A2 A3 L1 P2") {
+	for node := range strings.FieldsSeq("A1 A2 A3 L1 P2") {
 		if strings.Contains(c.readPage(page), node+" crashes") {
 			crashed = append(crashed, node)
 		}

@@ -106,7 +106,7 @@ func TestExportsAndHandoutsHaveNothingPrivate(t *testing.T) {
 		{"export", list, "-f", "html"},
 		{"handout", list},
 	}
-	for _, format := range strings.Fields(testenv.Pick("md", "md html svg mermaid shiviz itf txt cast")) {
+	for format := range strings.FieldsSeq(testenv.Pick("md", "md html svg mermaid shiviz itf txt cast")) {
 		commands = append(commands, []string{"export", recording, "-f", format})
 	}
 

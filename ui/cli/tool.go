@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -143,10 +144,8 @@ const maxToolInputSize = 64 << 20
 // appendFileContent appends the content of the file that f names to s.Values. It leaves s unchanged
 // for a built-in choice or a missing file.
 func (a *app) appendFileContent(f *toolFlag, s engine.Setting) (engine.Setting, error) {
-	for _, c := range f.Choices {
-		if c == f.text {
-			return s, nil
-		}
+	if slices.Contains(f.Choices, f.text) {
+		return s, nil
 	}
 	in := a.in
 	if f.text != "-" {
@@ -232,8 +231,7 @@ func (a *app) givenToolSettings(flags []*toolFlag) (settings []engine.Setting, e
 // blameToolFlag turns a calculator's error about a setting into a usage error about the flag of the same name.
 // It returns other errors unchanged.
 func blameToolFlag(err error) error {
-	var badSetting *engine.ConfigError
-	if errors.As(err, &badSetting) {
+	if badSetting, ok := errors.AsType[*engine.ConfigError](err); ok {
 		return usageErrorf("--%s: %w", badSetting.Item, badSetting.Err)
 	}
 	return err

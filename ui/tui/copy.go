@@ -46,7 +46,7 @@ type copyRequest struct {
 func parseCopyRequest(line string) (req copyRequest, problem string) {
 	words, file, hasFile := strings.Cut(line+" ", " to ")
 	req = copyRequest{subject: "screen", file: clip.WithExtension(strings.TrimSpace(file), "txt")}
-	for _, word := range strings.Fields(words) {
+	for word := range strings.FieldsSeq(words) {
 		switch {
 		case slices.Contains(copySubjects, word):
 			req.subject = word

@@ -22,10 +22,8 @@ func (c *cluster) progressNeeds() []engine.Need {
 
 // diagnoseNoReplica returns a message if all replicas are down.
 func (c *cluster) diagnoseNoReplica(w *engine.World) []string {
-	for _, id := range c.replicas {
-		if w.Up(id) {
-			return nil
-		}
+	if slices.ContainsFunc(c.replicas, w.Up) {
+		return nil
 	}
 	return []string{"no replica is up"}
 }

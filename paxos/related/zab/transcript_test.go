@@ -108,7 +108,7 @@ func TestCatchUpDependsOnLastZxid(t *testing.T) {
 		{"", "-", 500, "diff (then nothing)", ""},
 	} {
 		var h history
-		for _, word := range strings.Fields(c.has) {
+		for word := range strings.FieldsSeq(c.has) {
 			h = append(h, parseTxn(word))
 		}
 		for by, want := range map[string]string{asZooKeeper: c.want, byTrunc: cmp.Or(c.wantTrunc, c.want)} {

@@ -2,6 +2,7 @@ package maelstromtest
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 )
 
@@ -93,9 +94,7 @@ func (k kafka) handle(m message) {
 			k.readLog(m, key, func(log []any) { m.reply("poll_ok", "msgs", fields{key: k.listRecords(log, toInt(from))}) })
 		}
 	case "commit_offsets":
-		for key, offset := range m.body["offsets"].(fields) {
-			m.keys[key] = offset
-		}
+		maps.Copy(m.keys, m.body["offsets"].(fields))
 		m.reply("commit_offsets_ok")
 	default:
 		m.reply("list_committed_offsets_ok", "offsets", m.keys)

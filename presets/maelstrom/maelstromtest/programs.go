@@ -316,9 +316,7 @@ type proxy string
 func (service proxy) handle(m message) {
 	id := m.body["msg_id"]
 	body := fields{}
-	for name, v := range m.body {
-		body[name] = v
-	}
+	maps.Copy(body, m.body)
 	m.call(string(service), body, func(answer fields) {
 		answer["in_reply_to"] = id
 		m.send(m.src, answer)

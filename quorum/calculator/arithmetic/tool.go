@@ -144,7 +144,7 @@ func findExample(name string) example { return example(examples.Find(name)) }
 // defaultSettings returns the example's settings that the caller has not overridden.
 func (e example) defaultSettings(given engine.Config) []engine.Setting {
 	var out []engine.Setting
-	for _, field := range strings.Fields(e.Phase) {
+	for field := range strings.FieldsSeq(e.Phase) {
 		name, value, _ := strings.Cut(field, "=")
 		if !given.Given(name) {
 			out = append(out, engine.Setting{Name: name, Values: strings.Split(value, ",")})

@@ -15,7 +15,7 @@ import (
 func runWithFlags(line string) (arithmetic.Report, panel.Doc, error) {
 	tool := arithmetic.Tool()
 	var settings []engine.Setting
-	for _, field := range strings.Fields(line) {
+	for field := range strings.FieldsSeq(line) {
 		name, value, _ := strings.Cut(field, "=")
 		settings = append(settings, engine.Setting{Name: name, Values: strings.Split(value, ",")})
 	}

@@ -43,7 +43,7 @@ func detectSeparator(lines []line) rune {
 		if headings || strings.Contains(l.text, ", ") {
 			return ','
 		}
-		for _, word := range strings.Fields(l.text) {
+		for word := range strings.FieldsSeq(l.text) {
 			if c := newCell(strings.Trim(word, `"`), l.n); !strings.Contains(word, ",") {
 				continue
 			} else if c.isNumber() {
@@ -64,7 +64,7 @@ func splitLine(l line, sep rune) (r row) {
 	words := []string{}
 	switch {
 	case sep == ' ':
-		for _, w := range strings.Fields(l.text) {
+		for w := range strings.FieldsSeq(l.text) {
 			if last := len(words) - 1; last >= 0 && unitInMs(w) != 0 && endsInDigit(words[last]) {
 				words[last] += w
 				continue

@@ -88,7 +88,7 @@ func TestReducedSearchOfPaxosVariantsAgreesWithFull(t *testing.T) {
 	} {
 		setup := enginetest.Setup{Settings: "acceptors=2 learners=0 " + v.settings, Off: v.off, Calls: v.calls, Menu: v.menu, Network: engine.SentSet}
 		w := setup.World(t, findProtocol("paxos"))
-		for _, property := range strings.Fields(v.broken + " " + v.kept) {
+		for property := range strings.FieldsSeq(v.broken + " " + v.kept) {
 			r := compareWithFullSearch(t, v.settings+" "+v.off, w, property, 100_000)
 			if want := slices.Contains(strings.Fields(v.broken), property); (r.Broken != nil) != want {
 				t.Errorf("%+v: %s violated = %v, want %v", v, property, r.Broken != nil, want)

@@ -229,7 +229,7 @@ func joinSources(all []string) string {
 			continue
 		}
 		named := strings.Split(strings.TrimPrefix(out[n], work+"§"), ", §")
-		for _, one := range strings.Split(place, ", §") {
+		for one := range strings.SplitSeq(place, ", §") {
 			if !slices.Contains(named, one) {
 				out[n] += ", §" + one
 			}

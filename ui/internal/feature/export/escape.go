@@ -210,7 +210,7 @@ func wrapHanging(first, text string) (lines []string) {
 // space.
 func splitWords(text string) (words []string) {
 	isWide := func(r rune, _ int) bool { return r >= 0x80 && textwidth.Cells(string(r)) == 2 }
-	for _, word := range strings.Fields(text) {
+	for word := range strings.FieldsSeq(text) {
 		if n := len(words) - 1; n >= 0 && isWide(utf8.DecodeLastRuneInString(words[n])) && isWide(utf8.DecodeRuneInString(word)) {
 			words[n] += " " + word
 			continue

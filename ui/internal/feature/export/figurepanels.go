@@ -13,7 +13,6 @@ import (
 	"synod/ui/internal/feature/export/transcript"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/narrate/explain"
-	"synod/ui/internal/picture/diagram"
 	"synod/ui/internal/picture/diagram/vector"
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/picture/network/svg"
@@ -280,7 +279,7 @@ func (f *Figure) networkView(p *Panel) *network.View {
 	}
 
 	hidesAnswer := p.asks // a question about this state follows
-	v := &network.View{View: diagram.View{HasOpenQuestion: hidesAnswer, HidesGlobalFacts: hidesAnswer}, FreshOnly: !f.Messages}
+	v := &network.View{HasOpenQuestion: hidesAnswer, HidesGlobalFacts: hidesAnswer, FreshOnly: !f.Messages}
 	if p.showsStep {
 		v.At = p.At // the state, with the effects of the last step marked
 	} else {

@@ -141,7 +141,7 @@ func rankEntries(query string) (results []Result) {
 	query = strings.TrimPrefix(query, "open ")
 	var scores []float64
 	for _, e := range catalog.Search(query) {
-		results = append(results, Result{Command: keymap.Command{Name: e.Command(), Help: e.Title}, Entry: &e})
+		results = append(results, Result{Name: e.Command(), Help: e.Title, Entry: &e})
 		scores = append(scores, e.Score*float64(e.Words)/float64(len(textsearch.Keywords(query))))
 	}
 	for i := range results {

@@ -66,7 +66,7 @@ const checkpointInterval = timeline.Window / 4
 
 // New returns a scheduler for a timeline, with the default latency, no loss and no client traffic.
 func New(t *timeline.Timeline) *Sim {
-	return &Sim{Settings: Settings{Seed: 1, Latency: DefaultLatency}, timeline: t, checkpoints: map[*timeline.Point]*schedule{}}
+	return &Sim{Seed: 1, Latency: DefaultLatency, timeline: t, checkpoints: map[*timeline.Point]*schedule{}}
 }
 
 // Event is a choice that is due.

@@ -78,7 +78,7 @@ func appendRunningTimers(timers []countdown, w *engine.World, id engine.NodeID) 
 		if slices.ContainsFunc(timers, func(armed countdown) bool { return armed.Name == t.Name }) {
 			continue
 		}
-		c := countdown{Timer: engine.Timer{Name: t.Name, At: -1}, fires: t.Name}
+		c := countdown{Name: t.Name, At: -1, fires: t.Name}
 		if t.PartOf != "" && countParts(t.PartOf) == 1 {
 			c.fires = t.PartOf
 		}

@@ -85,8 +85,7 @@ func (s *searchStart) replayOn(time *timeline.Timeline) error {
 
 // claimError returns an error that names the claim that could not be checked, and why.
 func (ck *checker) claimError(p *Proof, err error) error {
-	var e *script.Error
-	if errors.As(err, &e) {
+	if e, ok := errors.AsType[*script.Error](err); ok {
 		err = errors.New(e.Problem)
 	}
 	return &script.Error{

@@ -94,7 +94,7 @@ func toPicture(c *canvas.Canvas) *network.Picture {
 				line = append(line, network.Span{Text: cell.Text, Style: style})
 			}
 		}
-		pic.Marks = append(pic.Marks, network.Mark{Text: network.Text{Y: y, Line: line}})
+		pic.Marks = append(pic.Marks, network.Mark{Y: y, Line: line})
 		pic.H = y + 1
 	}
 	return pic

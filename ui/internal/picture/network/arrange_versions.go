@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"synod/engine"
-	"synod/ui/internal/picture/diagram"
 )
 
 // This file measures the versions of a store, to decide whether its replicas can have cards. If a card would show less
@@ -36,7 +35,7 @@ func (n *Network) makeRoomForVersions(w, beside *engine.World) {
 	}
 
 	keys := n.subjectOf(w).Store.Keys
-	contents := n.readContents(&View{View: diagram.View{World: w, Compared: beside}}, nil)
+	contents := n.readContents(&View{World: w, Compared: beside}, nil)
 
 	room := n.versionRoom
 	room.keys = max(room.keys, len(keys))

@@ -23,7 +23,7 @@ func (t *versionTable) addOutline() {
 	left := t.boxes[lastHost.index].X
 
 	t.pic.Outlines = append(t.pic.Outlines, Outline{
-		Rect:     Rect{X: left, Y: top, W: t.right - left + 1, H: bottom - top + 1}, // right and bottom are inclusive
+		X: left, Y: top, W: t.right - left + 1, H: bottom - top + 1, // right and bottom are inclusive
 		Dividers: t.findDividers(),
 		IsOpen:   !hasBottomEdge,
 	})

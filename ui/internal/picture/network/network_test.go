@@ -305,7 +305,7 @@ func textWorld(t *testing.T, text string) *engine.World {
 
 func TestPanicInACardIsShown(t *testing.T) {
 	w := textWorld(t, "panic")
-	wantText(t, paint(network.New(w).Layout(&network.View{View: diagram.View{World: w}}, 120, 28), false).String(), "a panic at network_test.go")
+	wantText(t, paint(network.New(w).Layout(&network.View{World: w}, 120, 28), false).String(), "a panic at network_test.go")
 }
 
 // Whatever a protocol writes stays inside its card, and reaches no terminal as a control sequence.
@@ -315,7 +315,7 @@ func FuzzCardText(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		w := textWorld(t, text)
-		net, v := network.New(w), &network.View{View: diagram.View{World: w}}
+		net, v := network.New(w), &network.View{World: w}
 		if defect := findOverlap(net.Layout(v, 60, 14)); defect != "" {
 			t.Error(defect)
 		}

@@ -126,7 +126,7 @@ func TestLocalViewHasACoordinatorOnlyWhileItsNodeHasTheRequest(t *testing.T) {
 		viewer      engine.NodeID
 		step, roles int
 	}{{"dev2", 1, 0}, {"dev2", 4, 1}, {"dev2", 6, 0}, {"dev4", 4, 0}, {"c1", 4, 0}} {
-		v := &network.View{At: r.points[test.step], View: diagram.View{LocalView: &diagram.LocalView{Node: test.viewer}}}
+		v := &network.View{At: r.points[test.step], LocalView: &diagram.LocalView{Node: test.viewer}}
 		if pic := r.net.Layout(v, 80, 17); len(listRoles(pic)) != test.roles {
 			t.Errorf("%s at step %d: want %d coordinators, got\n%s", test.viewer, test.step, test.roles, paint(pic, false))
 		}
@@ -153,7 +153,7 @@ func TestCoordinatorsDecisionAndTimerAreOnItsOwnCard(t *testing.T) {
 	r := playAll(t, replicasHeader(5), putViaB[:4], []string{"fire dev2 timeout"})
 	wantRole(t, r.net.Layout(r.view(), 80, 17), "timeout: 2 of 3 acks")
 
-	before := &network.View{At: r.last.Parent, View: diagram.View{Next: r.last.Choice}}
+	before := &network.View{At: r.last.Parent, Next: r.last.Choice}
 	wantRole(t, r.net.Layout(before, 80, 17), "▶▶ timeout")
 }
 

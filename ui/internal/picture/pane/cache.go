@@ -136,7 +136,7 @@ func (v *View) visibleStepText(p *timeline.Point) stepText {
 	}
 	if p == v.Point && v.HidesOutcome {
 		t := v.cachedStepText(p)
-		return stepText{Sentence: narrate.Sentence{Did: t.Did}}
+		return stepText{Did: t.Did}
 	}
 	t := v.cachedStepText(p)
 	if v.Source == nil || v.Detour || (!v.Terse && !v.IsProjected) { // off the script, a counterexample may end with one of them

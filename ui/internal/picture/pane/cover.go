@@ -3,7 +3,6 @@ package pane
 import (
 	"synod/engine"
 	"synod/engine/timeline"
-	"synod/ui/internal/narrate"
 	"synod/ui/internal/picture/canvas"
 )
 
@@ -34,7 +33,7 @@ const (
 
 // hiddenStep returns the placeholder for the description of a covered step.
 func (v *View) hiddenStep() stepText {
-	return stepText{Sentence: narrate.Sentence{Did: v.coverText(coverSentence)}}
+	return stepText{Did: v.coverText(coverSentence)}
 }
 
 // coverText returns a placeholder followed by the key that reveals the part.

@@ -39,7 +39,7 @@ func newFixture(t testing.TB, p *engine.Protocol, cfg engine.Config) *fixture {
 }
 
 func (f *fixture) takeChoices(t testing.TB, lines string) {
-	for _, l := range strings.Split(strings.TrimSpace(lines), "\n") {
+	for l := range strings.SplitSeq(strings.TrimSpace(lines), "\n") {
 		c, err := engine.ParseChoice(l)
 		if err == nil {
 			_, err = f.run.Take(c)

@@ -359,7 +359,7 @@ func (wc *whatContent) fillStart(v *View, w int) {
 		details = &wc.blocks[outcomeBlock]
 	}
 	if !v.Terse || len(v.Script) == 0 {
-		titleOnly := caption{stepText: stepText{Sentence: narrate.Sentence{Did: narrate.Clean(v.Title)}}}
+		titleOnly := caption{Did: narrate.Clean(v.Title)}
 		wc.blocks[stepBlock].lines = wrapLine(v.formatHeadline(titleOnly), w, false)
 		if v.Source != nil {
 			details.lines = wrapLine(line{x: v.captionIndent(), text: narrate.Clean(v.Source.Head.Summary)}, w, false)

@@ -129,7 +129,7 @@ func (p *picture) draw(c *canvas.Canvas) bool {
 	y := 0
 	clusterFits := clusterRows >= minRows
 	if clusterFits {
-		view := &network.View{View: diagram.View{World: state, HidesMessages: true, HidesGlobalFacts: p.precedesQuestion}}
+		view := &network.View{World: state, HidesMessages: true, HidesGlobalFacts: p.precedesQuestion}
 		terminal.Draw(c.In(canvas.Rect{W: w, H: clusterRows}), terminal.Layout(c, net, *view, w, clusterRows))
 		y = clusterRows + gap
 	}

@@ -9,7 +9,6 @@ import (
 	"synod/presets"
 	"synod/ui/internal/feature/course/catalog"
 	"synod/ui/internal/feature/course/tracks"
-	"synod/ui/internal/narrate"
 	"synod/ui/internal/narrate/terms"
 	"synod/ui/internal/text/textsearch"
 	"synod/ui/internal/widget/prompt"
@@ -43,7 +42,7 @@ func (s *Screen) setFilter(filter string) {
 	if s.hasCatalog() && len(s.filter) > 1 { // the first letter of "what" does not ask about W
 		s.definitions = terms.Define(s.filter, nil)
 		if rule, ok := catalog.FindRule(s.filter); ok && s.definitions == nil {
-			s.definitions = []terms.Definition{{Term: rule.ID, Meaning: narrate.Meaning{Text: rule.Description}}}
+			s.definitions = []terms.Definition{{Term: rule.ID, Text: rule.Description}}
 		}
 	}
 

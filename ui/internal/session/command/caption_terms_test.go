@@ -35,7 +35,7 @@ func TestTermsOfTheCaptionsAreDefined(t *testing.T) {
 		}
 
 		s := openState(t, c.state)
-		for _, entry := range strings.Split(strings.ToLower(c.terms), ",") {
+		for entry := range strings.SplitSeq(strings.ToLower(c.terms), ",") {
 			term, want, ok := strings.Cut(strings.TrimSpace(entry), "=")
 			if !ok {
 				want = term

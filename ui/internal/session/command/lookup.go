@@ -174,7 +174,7 @@ func (r reader) isKindOfNode(words []string) bool {
 func (r reader) listQueries(typed string, isLoose bool) [][]string {
 	var words []string
 	namesNode, namesFile := false, false
-	for _, field := range strings.Fields(strings.ReplaceAll(typed, "%", " percent")) {
+	for field := range strings.FieldsSeq(strings.ReplaceAll(typed, "%", " percent")) {
 		switch {
 		case r.namesNode(field):
 			namesNode = true

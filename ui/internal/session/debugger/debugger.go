@@ -241,8 +241,7 @@ func (d *Debugger) cmdAllow(line string) (msg, problem string) {
 // FormatLineError formats an error in the part of a line that begins at byte from, with its column
 // in the whole line.
 func FormatLineError(err error, from int) string {
-	var bad *usertext.SyntaxError
-	if errors.As(err, &bad) {
+	if bad, ok := errors.AsType[*usertext.SyntaxError](err); ok {
 		return narrate.Clean(fmt.Sprintf("column %d: %s; expected %s", bad.Col+max(0, from), bad.Problem, bad.Expected))
 	}
 	var e *script.Error

@@ -170,8 +170,7 @@ func Rescue(text string) (path string, err error) {
 
 // unwrapPathError strips the operation and file name from err.
 func unwrapPathError(err error) error {
-	var pathErr *fs.PathError
-	if errors.As(err, &pathErr) {
+	if pathErr, ok := errors.AsType[*fs.PathError](err); ok {
 		return pathErr.Err
 	}
 	return err

@@ -61,7 +61,7 @@ func WriteRuns(out io.Writer, title string, runs []*Run, theme string, ascii boo
 // join returns the cards of several runs as one deck. An address starts with the number of its run, as in 2-a7.
 // Slides are counted apart, as in slide-1, so that adding one changes no link to a step.
 func join(title string, runs []*Run) deck {
-	joined := deck{Run: Run{Lesson: &cards.Lesson{Title: title}}, Runs: map[int]string{}}
+	joined := deck{Lesson: &cards.Lesson{Title: title}, Runs: map[int]string{}}
 	slides := 0
 	for i, run := range runs {
 		number := i + 1 - slides

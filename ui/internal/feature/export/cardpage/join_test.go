@@ -58,7 +58,7 @@ func TestJoinedRunsKeepTheirPicturesAndGetDistinctAddresses(t *testing.T) {
 func TestTranscriptGivesTheCountOfOmittedEventsNoStep(t *testing.T) {
 	run := &Run{
 		Lesson: &cards.Lesson{Cards: []cards.Card{{Kind: Overview}}},
-		Lines:  []Line{{Remark: cards.Remark{Text: "2 more", Tone: "aside"}, Step: 4}},
+		Lines:  []Line{{Text: "2 more", Tone: "aside", Step: 4}},
 	}
 	if got := transcript(join("one", []*Run{run})); !strings.Contains(got, "<p>2 more</p>") {
 		t.Errorf("got the transcript %q, want the count without a step", got)

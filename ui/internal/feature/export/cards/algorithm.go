@@ -24,7 +24,7 @@ func (p *algorithmPainter) addTo(pic *network.Picture, at *timeline.Point) (desc
 	}
 
 	for y, placed := range p.page.Layout(algorithm.Options{W: algorithmColumns, H: pic.H}) {
-		pic.Marks = append(pic.Marks, network.Mark{Text: network.Text{X: pic.W, Y: y, Line: placed.Line}})
+		pic.Marks = append(pic.Marks, network.Mark{X: pic.W, Y: y, Line: placed.Line})
 	}
 	pic.W += algorithmColumns
 	return strings.Join(p.page.DescribeMarkedLines(), " ")

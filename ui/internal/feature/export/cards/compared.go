@@ -5,7 +5,6 @@ import (
 
 	"synod/engine/timeline"
 	"synod/ui/internal/narrate"
-	"synod/ui/internal/picture/diagram"
 	"synod/ui/internal/picture/history"
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/session"
@@ -38,7 +37,7 @@ func (s *Shown) Compare(first Card, sess *session.Session, p Pair) Compared {
 	if s.second != p.Second {
 		s.second, s.sidePainters = p.Second, newSidePainters(sess, p.Second)
 	}
-	c := Compared{Card: Card{At: first.At, Title: first.Title, Text: p.Contrast.Question}}
+	c := Compared{At: first.At, Title: first.Title, Text: p.Contrast.Question}
 	if p.Asks {
 		c.Kind, c.Text, c.Answers, c.Because, c.Counts, c.Given = first.Kind, first.Text, first.Answers, first.Because, first.Counts, first.Given
 	}
@@ -64,8 +63,8 @@ func (s *Shown) Compare(first Card, sess *session.Session, p Pair) Compared {
 			drawHistory(&side.Card, history.View{At: points[i], Compared: points[1-i], HasOpenQuestion: withhold, HidesGlobalFacts: withhold})
 		} else {
 			s.sidePainters[i].illustrate(&side.Card, &network.View{
-				View: diagram.View{HasOpenQuestion: withhold, HidesGlobalFacts: withhold},
-				At:   points[i],
+				HasOpenQuestion: withhold, HidesGlobalFacts: withhold,
+				At: points[i],
 			})
 		}
 		side.Landscape = nil // a wide page has the two side by side

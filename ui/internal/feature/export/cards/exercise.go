@@ -51,7 +51,7 @@ func Begin(lesson, file, program string, rest func()) (*Exercise, error) {
 	if !r.ShowSolvedCard() { // the page has the later cards itself
 		r.GoTo(session.AtEnd)
 	}
-	return &Exercise{painter: painter{r: r}}, nil
+	return &Exercise{r: r}, nil
 }
 
 func (x *Exercise) isSolved() bool {

@@ -40,7 +40,7 @@ func Tell(l presets.Lesson) (*Lesson, error) {
 	if err != nil {
 		return nil, err
 	}
-	e := &lessonExporter{painter: painter{r: r}, out: &Lesson{ID: l.ID, Rewordings: l.Rewordings()}}
+	e := &lessonExporter{r: r, out: &Lesson{ID: l.ID, Rewordings: l.Rewordings()}}
 	for over := false; !over; {
 		e.addCards()
 		was := r.IsInCounterexample()

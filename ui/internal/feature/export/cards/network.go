@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"synod/engine"
-	"synod/ui/internal/picture/diagram"
 	"synod/ui/internal/picture/exhibit"
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/picture/network/svg"
@@ -63,7 +62,7 @@ func (p *networkPainter) chooseSize(sizes []gridSize, samples []*engine.World) g
 // isCramped reports whether a card loses its frame or some text at a size, or needs at least two
 // rows more than in the largest picture.
 func (p *networkPainter) isCramped(w *engine.World, size gridSize) bool {
-	v, largest := &network.View{View: diagram.View{World: w, HidesMessages: true}}, landscapeSizes[len(landscapeSizes)-1]
+	v, largest := &network.View{World: w, HidesMessages: true}, landscapeSizes[len(landscapeSizes)-1]
 	roomy := p.net.Layout(v, largest.columns, largest.rows).Cards
 	for i, c := range p.net.Layout(v, size.columns, size.rows).Cards {
 		if c.IsTruncated || c.Hidden > 0 || c.Frame == network.NoFrame || len(c.Texts) > len(roomy[i].Texts)+1 {

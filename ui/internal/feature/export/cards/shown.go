@@ -28,7 +28,7 @@ type Shown struct {
 
 // Show returns a Shown for session s.
 func Show(s *session.Session) *Shown {
-	f := &Shown{painter: painter{width: pictureWidth, axis: &diagram.Axis{}}}
+	f := &Shown{width: pictureWidth, axis: &diagram.Axis{}}
 	worlds := []*engine.World{s.Timeline.Start().World}
 	if story, err := session.StoryOf(s.Inquiry.OriginalScript()); err == nil { // cannot fail: s was opened from it
 		f.axis = diagram.Measure(story.Line)

@@ -195,7 +195,7 @@ func (st *story) rankRequests(lines []*line) {
 // closing speaks of its step.
 func (st *story) linesAt(v *visit, isCited bool) (lines []*line) {
 	add := func(r rank, text, tone string, card int) {
-		l := cardpage.Line{Remark: cards.Remark{Text: text, Tone: tone}, Step: v.point.Step, Card: card, IsBefore: v.isCut}
+		l := cardpage.Line{Text: text, Tone: tone, Step: v.point.Step, Card: card, IsBefore: v.isCut}
 		lines = append(lines, &line{Line: l, rank: r})
 	}
 
@@ -210,7 +210,7 @@ func (st *story) linesAt(v *visit, isCited bool) (lines []*line) {
 	default:
 		events := st.listEvents(p)
 		if isCited && events == nil {
-			events = []*line{{Line: cardpage.Line{Remark: cards.Remark{Text: narrate.Clean(narrate.Tell(p).Did)}}}}
+			events = []*line{{Text: narrate.Clean(narrate.Tell(p).Did)}}
 		}
 		for _, e := range events {
 			if isCited {
@@ -250,7 +250,7 @@ func (st *story) listDelaysAfter(v *visit) []engine.Choice {
 // listEvents returns what the user did in the step to p, and what that step brought about. The lines have no place yet.
 func (st *story) listEvents(p *timeline.Point) (events []*line) {
 	add := func(r rank, text, tone string) {
-		l := cardpage.Line{Remark: cards.Remark{Text: text, Tone: tone}}
+		l := cardpage.Line{Text: text, Tone: tone}
 		events = append(events, &line{Line: l, rank: r, request: findRequestID(p)})
 	}
 

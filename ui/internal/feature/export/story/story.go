@@ -25,7 +25,6 @@ import (
 	"synod/ui/internal/freeplay/playbook"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/narrate/moments"
-	"synod/ui/internal/picture/diagram"
 	"synod/ui/internal/picture/exhibit"
 	"synod/ui/internal/picture/history"
 	"synod/ui/internal/picture/network"
@@ -219,7 +218,7 @@ func (st *story) drawHistory(c *cards.Card, picture *history.Picture, end *timel
 
 // listStatusItems returns the items with which the status of a card of w ends.
 func listStatusItems(w *engine.World) []network.StatusItem {
-	return network.New(w).StatusForExport(&network.View{View: diagram.View{World: w}})
+	return network.New(w).StatusForExport(&network.View{World: w})
 }
 
 // removeNodeLists returns the status line of w without the items that list nodes, such as the replicas of a key.

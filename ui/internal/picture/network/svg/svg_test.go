@@ -87,7 +87,7 @@ func TestUserTextStaysText(t *testing.T) {
 
 func TestClosedPathKeepsItsShape(t *testing.T) {
 	loop := network.Path{{X: 2, Y: 0}, {X: 4, Y: 2}, {X: 2, Y: 4}, {X: 0, Y: 2}, {X: 2, Y: 0}}
-	pic := &network.Picture{Links: []network.Link{{Route: network.Route{Path: loop}, Weight: network.Idle}}}
+	pic := &network.Picture{Links: []network.Link{{Path: loop, Weight: network.Idle}}}
 	if got, want := svg.Group(pic, svg.Light), "M9 0L18 9L9 18L0 9L9 0"; !strings.Contains(got, want) {
 		t.Errorf("got %s, want the path %s", got, want)
 	}

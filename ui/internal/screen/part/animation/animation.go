@@ -105,7 +105,7 @@ func (a *Animator) Start(before Snapshot, r *runview.Run, inNetwork bool) tea.Cm
 	if to.Parent == nil || to.Parent != before.view.Point || speed > maxSpeed {
 		return nil
 	}
-	an := &animation{Travel: pane.Travel{To: to}, run: r, before: before.view, timeScale: min(1.1, 1/speed), canvas: a.host.Canvas()}
+	an := &animation{To: to, run: r, before: before.view, timeScale: min(1.1, 1/speed), canvas: a.host.Canvas()}
 	a.current, an.glides = an, inNetwork
 	if inNetwork {
 		return a.startPhase()

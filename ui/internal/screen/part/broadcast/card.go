@@ -92,7 +92,7 @@ func (l *Lecture) trackPrediction(r *runview.Run) *audienceCard {
 		return nil
 	}
 
-	answered := &audienceCard{Card: cards.Card{Text: latest.question.Text}, Poll: l.polls[latest.question]}
+	answered := &audienceCard{Text: latest.question.Text, Poll: l.polls[latest.question]}
 	for _, a := range latest.question.Answers {
 		answered.Answers = append(answered.Answers, cards.Answer{Text: a.Text, Right: a.Right})
 	}
@@ -113,7 +113,7 @@ func orderAnswers(card *cards.Card) []int {
 func (l *Lecture) buildCard(r *runview.Run, projected *exhibit.Exhibit, pair *runview.Pairing) audienceCard {
 	if slide, isSlide := playlist.SlideOf(r.Script); isSlide {
 		return audienceCard{
-			Card: cards.Card{Kind: cardpage.Slide, Title: narrate.Clean(slide.Title), Says: prose.FormatEach(slide.Paragraphs, narrate.Clean)},
+			Kind: cardpage.Slide, Title: narrate.Clean(slide.Title), Says: prose.FormatEach(slide.Paragraphs, narrate.Clean),
 		}
 	}
 

@@ -89,7 +89,7 @@ func (r *Run) newNetworkView(shown *pane.View) *network.View {
 	hasOpenQuestion := shown.Question() != nil
 	view := &network.View{
 		// The picture must give no answer away.
-		View:           diagram.View{HidesGlobalFacts: hidesOutcome(shown), HasOpenQuestion: hasOpenQuestion},
+		HidesGlobalFacts: hidesOutcome(shown), HasOpenQuestion: hasOpenQuestion,
 		At:             shown.Point,
 		Remaining:      r.Gliding,      // the fraction of the step's animation that is left
 		UsesBoxDrawing: r.env.BoxLinks, // draw links with box characters instead of braille

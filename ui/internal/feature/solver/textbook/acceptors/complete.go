@@ -110,7 +110,7 @@ func (st State) withAllPromises() State {
 	st.Acceptors = slices.Clone(st.Acceptors)
 	for _, i := range st.Unknown().Members() {
 		for _, v := range proposals {
-			st.Acceptors[i].Receive(Entry{Event: Prepare, Vote: Vote{Ballot: v.Ballot}, Column: math.MaxInt})
+			st.Acceptors[i].Receive(Entry{Event: Prepare, Ballot: v.Ballot, Column: math.MaxInt})
 		}
 	}
 	return st

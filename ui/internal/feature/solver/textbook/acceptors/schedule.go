@@ -120,7 +120,7 @@ func (s *scheduler) start(ballot Ballot) {
 		}
 		if !s.started[b] {
 			s.started[b] = true
-			s.steps = append(s.steps, Step{Entry: Entry{Event: Start, Vote: Vote{Ballot: b}}, Acceptor: -1})
+			s.steps = append(s.steps, Step{Event: Start, Ballot: b, Acceptor: -1})
 		}
 		if i := slices.IndexFunc(s.proposals, func(v Vote) bool { return v.Ballot == b }); i >= 0 && b < ballot {
 			s.propose(s.proposals[i])

@@ -77,11 +77,11 @@ func startsWithWord(s string) bool {
 // appendEntry adds an entry with those that it implies: a restart follows a crash, and a message follows
 // a restart. A reply that follows its request is part of that entry.
 func appendEntry(entries []traceEntry, e traceEntry) []traceEntry {
-	last := &traceEntry{Entry: acceptors.Entry{Event: acceptors.Restart}}
+	last := &traceEntry{Event: acceptors.Restart}
 	if len(entries) > 0 {
 		last = &entries[len(entries)-1]
 	}
-	implied, isDown := traceEntry{Entry: acceptors.Entry{Column: e.Column}}, last.Event == acceptors.Crash
+	implied, isDown := traceEntry{Column: e.Column}, last.Event == acceptors.Crash
 	switch {
 	case e.Event == acceptors.Crash && isDown:
 		return entries

@@ -310,7 +310,7 @@ func (r *paxosRecorder) chapters() (chapters []chapter) {
 			r.writef("> The next proposer wants %s, and gets promises from %s.", wanted, prose.List(verdict.Pick(r.names, quorum.Members())))
 			r.moveTo(proposer, round, wanted)
 			value := cmp.Or(forced, wanted)
-			r.playRound(ballot, acceptors.Round{Vote: acceptors.Vote{Value: value}, Quorum: quorum, Voters: quorum}, 0)
+			r.playRound(ballot, acceptors.Round{Value: value, Quorum: quorum, Voters: quorum}, 0)
 			r.writef("expect chosen(%q) == %q", ballot, value)
 		}
 		chapters = append(chapters, c)

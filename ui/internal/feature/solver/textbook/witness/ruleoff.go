@@ -63,7 +63,7 @@ func (p *figurePlayer) deliverPromisesFor(v acceptors.Vote) {
 				r.deliverAll(p.formatBallot(v.Ballot), "promise", sets.Of(first))
 				r.deliverAll(p.formatBallot(v.Ballot), "promise", quorum)
 			}
-			trial := &paxosRecorder{recorder: recorder{world: p.world, ids: p.ids}}
+			trial := &paxosRecorder{world: p.world, ids: p.ids}
 			deliver(trial)
 			if trial.field(proposer, "accepting") == v.Value {
 				deliver(p.paxosRecorder)
