@@ -329,6 +329,7 @@ func TestAmbiguousInputNamesTheOtherKind(t *testing.T) {
 		"A: 1 1 2¶B: 1 2 2¶down: B":                           {notation.Raft, ""},
 		"A: {A:2, B:1}¶B: {A:1, B:2}":                         {notation.Vectors, ""},
 		"S1: {S1:2, S2:1}¶S2: {S2:2}":                         {notation.Vectors, ""},
+		"u = (1,2,3); v = (2,1,3)":                            {notation.Vectors, ""},
 		"a = {}¶b = {}":                                       {notation.Vectors, ""},
 		"a = {1:0, 3:3}¶b = {2:2}":                            {notation.Vectors, ""},
 		"S1: 1:1 2:3¶S2: 1:1 2:2":                             {notation.Raft, ""},

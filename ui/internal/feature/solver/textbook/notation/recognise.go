@@ -27,7 +27,7 @@ func recognise(lines []line) (kind, other Kind, err error) {
 		rows = findRows(kind, lines)
 	}
 	hasEvents := (kind == History || kind == Clocks) && len(rows) >= len(v.rows)
-	if hasEvents || (kind != "" && slices.ContainsFunc(lines, hasFieldNames)) {
+	if hasEvents || (kind != "" && slices.ContainsFunc(lines, kind.hasFieldNames)) {
 		return kind, "", nil
 	}
 
@@ -118,11 +118,11 @@ func (r *vectorReader) isUnmistakable(areNodes, fitOtherKind bool) bool {
 	return r.isBracketed()
 }
 
-// hasFieldNames reports whether a row names a field of Raft or Paxos.
-func hasFieldNames(l line) bool {
+// hasFieldNames reports whether a row names a field of Raft or Paxos. Those of Paxos, such as "v =", are no sign of a log.
+func (k Kind) hasFieldNames(l line) bool {
 	s := l.remark + " " + l.body
 	isPaxos := paxosWord().MatchString(s) || valueField().MatchString(s) || loneBallot().MatchString(s) || startsTrace(l.body)
-	return l.name != "" && (isPaxos || currentTerm().MatchString(s) || leaderWord().MatchString(s))
+	return l.name != "" && ((isPaxos && k != Raft) || currentTerm().MatchString(s) || leaderWord().MatchString(s))
 }
 
 // recogniseRows returns the kind with a row for each node that explains the most lines, or "".
