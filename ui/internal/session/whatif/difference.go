@@ -86,7 +86,7 @@ func (p *runPair) listRequests() (requests []requestResults) {
 		r := compare(request)
 		isExtra := r.baseline.state == neverSent && p.changed.experiment.isAutomatic(r.key)
 		isNamed := func(st recap.Statement) bool {
-			attempts := st.Findings[0].Request
+			attempts := listCitedAttempts(st)
 			return r.isAmong(attempts) && !slices.ContainsFunc(requests, func(other requestResults) bool { return other.isAmong(attempts) })
 		}
 		if !isExtra || slices.ContainsFunc(p.listWorded(), isNamed) {

@@ -108,6 +108,16 @@ func TestRequestDoesNotWaitForOneThatItsClientsCrashHasEnded(t *testing.T) {
 	}
 }
 
+func TestLedgerCitesTheStaleAttemptAndNotTheFailedOne(t *testing.T) {
+	_, s := playTrial(t, "quorum", typed, 41009) // a get fails, and its repetition returns fig
+	c := s.Inquiry.CompareWithoutFaults()
+	rows := c.LedgerAt(len(c.Steps) - 1).Rows
+	cited := slices.IndexFunc(rows, func(row whatif.LedgerRow) bool { return row.IsCited })
+	if !strings.Contains(c.Headline, "returned fig") || cited < 0 || rows[cited].Cells[1].Answer != "→ fig" {
+		t.Errorf("got %q with the rows %+v, want the read of fig cited", c.Headline, rows)
+	}
+}
+
 // Random trials seldom meet a handoff that is still under way.
 func TestFaultIsEnoughOnlyIfItIsForAUserWhoWaitsForQuiet(t *testing.T) {
 	call := func(client engine.NodeID, name, args string) move {

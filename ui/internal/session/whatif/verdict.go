@@ -212,7 +212,17 @@ func (p *runPair) explain() string {
 
 // findCited returns the request that a statement names, or nil.
 func (p *runPair) findCited(st recap.Statement) *requestResults {
-	return p.firstRequest(func(r requestResults) bool { return r.isAmong(st.Findings[0].Request) })
+	return p.firstRequest(func(r requestResults) bool { return r.isAmong(listCitedAttempts(st)) })
+}
+
+// listCitedAttempts returns the attempts that a statement is about. A wrong answer is that of the last, which has a row of its
+// own if the user has typed it.
+func listCitedAttempts(st recap.Statement) recap.Request {
+	attempts := st.Findings[0].Request
+	if st.Kind() <= recap.StaleRead && attempts != nil {
+		return attempts[len(attempts)-1:]
+	}
+	return attempts
 }
 
 // findDefeated returns the proposal whose value is chosen only in the baseline, or nil.
