@@ -177,8 +177,8 @@ func (h *historyTrial) beginRun(isResumed bool) {
 	before := h.model
 	h.model.begin(contentOf(s.History.Opened()), contentOf(s.History.Doc()), s.Script.BuiltIn)
 	isUsersDelay := func(e script.Entry) bool { return e.Kind == script.Delay && e.Author == script.You }
-	if saved := s.History.Opened().SavedPosition(); slices.ContainsFunc(saved.Pending, isUsersDelay) { // the next step may redo one
-		h.model.actedAt[pathOf(saved.At)] = maps.Clone(h.model.fates)
+	if saved := s.History.Opened().SavedPosition(); slices.ContainsFunc(saved.Pending, isUsersDelay) {
+		h.model.actedAt[pathOf(saved.At)] = stepFates{} // the next step may redo one, but repeats none
 	}
 	if !isResumed {
 		return
@@ -244,7 +244,8 @@ func (h *historyTrial) observe() {
 			h.judge(lawDrops, fmt.Sprintf("the cursor comes to the undone %s", path))
 		}
 		isRedone := m.spared[path] != nil && m.spared[path][path] != keptStep
-		if isByUser && before != nil && m.opened.steps[path] != "" && !isRedone {
+		isRestored := m.opened.cut[path] && before[path] == keptStep && !m.taken[path]
+		if isByUser && len(before) > 0 && (m.opened.steps[path] != "" || isRestored) && !isRedone {
 			m.spared[path] = before
 		}
 		if m.fates[path] != keptStep {
@@ -280,7 +281,11 @@ func (h *historyTrial) do(m historyMove) {
 			h.key(fmt.Sprint(1 + m.arg))
 		}
 	case "pick":
-		h.key(append(slices.Repeat([]string{"down"}, m.arg), "enter")...)
+		h.key(slices.Repeat([]string{"down"}, m.arg)...)
+		at := pathOf(h.cursor())
+		h.model.actedAt[at] = maps.Clone(h.model.fates)
+		h.key("enter")
+		delete(h.model.actedAt, at)
 		if h.m.app.HasDialog() { // a request asks for its value
 			h.key("esc")
 		}
