@@ -4,34 +4,49 @@ import (
 	"errors"
 
 	"synod/engine/script"
+	"synod/ui/internal/session/rundoc"
 )
 
 // MoveToPresenter moves a student's session to the presenter's position in a live lecture. The session's script is the feed of that
-// lecture. visit is the number of its moves up to the presenter's cursor, and end names the last point of their line. MoveToPresenter
+// lecture. ids are those of its visits that the presenter shows together, and end names the last point of their line. MoveToPresenter
 // fails if the feed cannot be played that far.
-func (l *Lesson) MoveToPresenter(visit int, end string) error {
+func (l *Lesson) MoveToPresenter(ids []int, end string) error {
 	s := l.session
 	s.InSandbox = false // leave the sandbox
 	visits := s.History.Opened().Visits()
 	s.History.Reveal(len(visits) - 1)
-	if problem := s.Journal.takeProblem(); visit >= len(visits) || visits[visit].Move.Err != nil {
+	problem, shown := s.Journal.takeProblem(), l.findVisits(ids)
+	if shown == nil {
 		s.refresh()
 		return errors.New(problem)
 	}
 
 	s.returnToScriptAt(s.Timeline.Cursor())
-	s.goToVisit(visit)
+	s.goToVisit(shown[0].ID)
 	if last := s.Timeline.Find(end); last != nil && s.Timeline.Cursor().LeadsTo(last) {
 		s.History.SelectLineThrough(last)
 	}
+	s.History.ShowTextOf(shown)
 	s.refresh()
 	return nil
 }
 
-// IsAtPresenter reports whether the cursor is at the point that the script has after so many moves.
-func (l *Lesson) IsAtPresenter(visit int) bool {
+// findVisits returns some visits of the script, or nil unless it has played them all.
+func (l *Lesson) findVisits(ids []int) (found []*rundoc.Visit) {
 	visits := l.session.History.Opened().Visits()
-	return visit < len(visits) && visits[visit].At == l.session.Timeline.Cursor()
+	for _, id := range ids {
+		if id < 0 || id >= len(visits) || visits[id].Move.Err != nil {
+			return nil
+		}
+		found = append(found, visits[id])
+	}
+	return found
+}
+
+// IsAtPresenter reports whether the cursor is at the point of some visits of the script.
+func (l *Lesson) IsAtPresenter(ids []int) bool {
+	shown := l.findVisits(ids)
+	return shown != nil && shown[0].At == l.session.Timeline.Cursor()
 }
 
 // Questions returns the questions that the script has reached, in order.

@@ -68,11 +68,11 @@ func (e *Editor) Take(p *timeline.Point, author script.Author, inputs []script.E
 	}
 }
 
-// Append adds a step, even if the run keeps it already. The caller must then pass it to Take. A what-if in a lecture is an
-// aside, which must not show the class what the trim hides.
+// Append adds a step, even if the run keeps it already. The caller must then pass it to Take. Only a new step can lift the
+// trim. A what-if in a lecture is an aside, which must not show the class what the trim hides.
 func (e *Editor) Append(p *timeline.Point, author script.Author, inputs []script.Entry) {
 	d := e.doc.Take(p, author, inputs)
-	if !e.View.SkipAsides || !d.IsWhatIf(p) {
+	if isAside := e.View.SkipAsides && d.IsWhatIf(p); !isAside && !e.doc.Keeps(p) {
 		d = d.liftTrim()
 	}
 	e.setDoc(d)
@@ -178,8 +178,12 @@ func (e *Editor) refreshStop(stop Stop) Stop {
 		return stop
 	}
 
-	visits := stop.Visits()
-	stop.Entries = nil
+	return e.withVisits(stop, stop.Visits())
+}
+
+// withVisits returns a stop with the Doc's versions of some visits to its point, and their text.
+func (e *Editor) withVisits(stop Stop, visits []*Visit) Stop {
+	visits, stop.Entries = slices.Clone(visits), nil
 	for i, v := range visits {
 		visits[i] = e.doc.visits[v.ID]
 		stop.Entries = append(stop.Entries, visits[i].Text()...)
@@ -187,6 +191,9 @@ func (e *Editor) refreshStop(stop Stop) Stop {
 	stop.Visit, stop.joined = visits[0], visits[1:]
 	return stop
 }
+
+// ShowTextOf gives the cursor the text of exactly some visits to its point, whichever its tour joins.
+func (e *Editor) ShowTextOf(visits []*Visit) { e.cursor = e.withVisits(e.cursor, visits) }
 
 // SetText replaces the note, the chapter title or the question at the cursor. An entry without text deletes it.
 func (e *Editor) SetText(text *script.Entry) {

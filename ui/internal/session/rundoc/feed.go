@@ -29,13 +29,16 @@ type Feed struct {
 func (f *Feed) Questions() []*script.Entry { return f.questions }
 
 // Position returns the names in the feed of the current stop and of the end of an editor's line, and the number of moves up
-// to that stop.
-func (f *Feed) Position(e *Editor) (at, end string, move int) {
+// to each visit of that stop. The feed's own tour may join other visits, since it has the order of the lecture.
+func (f *Feed) Position(e *Editor) (at, end string, moves []int) {
 	last := f.current.At.Step
 	for last+1 < len(e.line) && f.Has(e.line[last+1].At) {
 		last++
 	}
-	return f.NameOf(f.current.At), f.NameOf(e.line[last].At), f.moveOf[f.current.ID]
+	for _, v := range f.current.Visits() {
+		moves = append(moves, f.moveOf[v.ID])
+	}
+	return f.NameOf(f.current.At), f.NameOf(e.line[last].At), moves
 }
 
 // Update brings the feed up to a stop on an editor's line, and returns the new lines. If isWhole, they replace all earlier
@@ -151,8 +154,8 @@ func (f *Feed) addMove(v *Visit) {
 		step := *v
 		step.Inputs = recfile.WithoutKind(v.Inputs, script.WhatIf)
 		f.writeStep(&step)
-	} else {
-		f.jumpTo(v.At)
+	} else if v.ID > 0 {
+		f.writeJump(v.At) // even to where the feed is, or two visits would share their text
 	}
 	f.order, f.moveOf[v.ID] = append(f.order, v.ID), f.moves
 }

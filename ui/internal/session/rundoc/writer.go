@@ -62,9 +62,13 @@ func (w *writer) add(e script.Entry) { w.entries = append(w.entries, e) }
 // jumpTo writes a jump to p, unless the entries end there.
 func (w *writer) jumpTo(p *timeline.Point) {
 	if p != w.at {
-		w.add(script.Entry{Kind: script.Back, Text: w.NameOf(p)})
-		w.arrive(p)
+		w.writeJump(p)
 	}
+}
+
+func (w *writer) writeJump(p *timeline.Point) {
+	w.add(script.Entry{Kind: script.Back, Text: w.NameOf(p)})
+	w.arrive(p)
 }
 
 // setInputs writes the lines that make exactly the given inputs pending at p.

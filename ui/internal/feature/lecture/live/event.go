@@ -15,7 +15,7 @@ type Event struct {
 	Text    string           `json:"text,omitempty"`   // the text appended to the recording
 	At      string           `json:"at,omitempty"`     // the point being shown, as the recording names it
 	End     string           `json:"end,omitempty"`    // the end of the current branch
-	Visit   int              `json:"visit,omitempty"`  // the number of moves up to the presenter's visit to At
+	Visits  []int            `json:"visits,omitempty"` // for each visit whose text is shown at At, the number of moves up to it
 	Labels  string           `json:"labels,omitempty"` // the label set in use
 	Results []QuestionResult `json:"told,omitempty"`   // the results of the questions asked so far, in order
 	Ask     int              `json:"ask,omitempty"`    // the ID of the question open for voting, or 0
@@ -91,7 +91,7 @@ func (e *Event) Add(next Event) {
 	}
 	if next.At == "" { // the event carries no position
 		next.At, next.End, next.Labels, next.Results, next.Ask, next.Asked, next.Seen = e.At, e.End, e.Labels, e.Results, e.Ask, e.Asked, e.Seen
-		next.Visit, next.Beside = e.Visit, e.Beside
+		next.Visits, next.Beside = e.Visits, e.Beside
 	}
 	*e = next
 }

@@ -270,7 +270,7 @@ func (l *Lecture) showVotesOnAnswered(r *runview.Run) {
 // describePosition returns an event with the presenter's step, and the answer and public votes of each question.
 func (l *Lecture) describePosition(r *runview.Run) live.Event {
 	event := live.Event{Labels: r.Timeline.Cursor().World.System().Labels()}
-	event.At, event.End, event.Visit = l.feed.Position(r.History)
+	event.At, event.End, event.Visits = l.feed.Position(r.History)
 
 	for _, q := range l.feed.Questions() {
 		event.Results = append(event.Results, l.describeResult(r, q))

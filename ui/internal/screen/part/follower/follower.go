@@ -98,7 +98,7 @@ func (f *Follower) showsMirror() bool {
 
 // InSync reports whether the screen shows the presenter's current step.
 func (f *Follower) InSync() bool {
-	return f.showsMirror() && !f.mirror.InSandbox && f.mirror.Lesson.IsAtPresenter(f.lecture.Visit)
+	return f.showsMirror() && !f.mirror.InSandbox && f.mirror.Lesson.IsAtPresenter(f.lecture.Visits)
 }
 
 // isOnOwnBranch reports whether the screen shows a step that the student has added to the mirror, which is the
@@ -185,7 +185,7 @@ func (f *Follower) describeConclusion() string {
 // seekPresenter moves the mirror to the presenter's point. It opens the recording again if another
 // run is on the screen, or if the mirror is stale.
 func (f *Follower) seekPresenter() error {
-	if f.showsMirror() && !f.isStale && f.mirror.Lesson.MoveToPresenter(f.lecture.Visit, f.lecture.End) == nil {
+	if f.showsMirror() && !f.isStale && f.mirror.Lesson.MoveToPresenter(f.lecture.Visits, f.lecture.End) == nil {
 		return nil
 	}
 
@@ -198,7 +198,7 @@ func (f *Follower) seekPresenter() error {
 	}
 	f.mirror, f.isStale = f.host.RunScreenRun(), false
 	f.mirror.Replay = true
-	return f.mirror.Lesson.MoveToPresenter(f.lecture.Visit, f.lecture.End)
+	return f.mirror.Lesson.MoveToPresenter(f.lecture.Visits, f.lecture.End)
 }
 
 // unmaskQuestion fills in the right answer and the reasons from the revealed text of a question.
