@@ -82,12 +82,18 @@ func FindLeader(w *engine.World) engine.NodeID {
 
 // CountTakeovers returns how often a node has taken over from another between two states of a run.
 func CountTakeovers(before, after *engine.World) int {
-	count := func(w *engine.World) int {
-		inOffice := slices.DeleteFunc(listElections(w), func(e election) bool { return e.isPending })
-		reigns := slices.CompactFunc(inOffice, func(a, b election) bool { return a.node == b.node })
-		return max(0, len(reigns)-1)
+	return len(ListReplacedLeaders(after)) - len(ListReplacedLeaders(before))
+}
+
+// ListReplacedLeaders returns the nodes that another has taken over from up to w, in that order.
+func ListReplacedLeaders(w *engine.World) (leaders []engine.NodeID) {
+	for _, e := range listElections(w) {
+		if !e.isPending {
+			leaders = append(leaders, e.node)
+		}
 	}
-	return count(after) - count(before)
+	leaders = slices.Compact(leaders)
+	return leaders[:max(0, len(leaders)-1)]
 }
 
 // CountElections returns how many epochs have had a leader up to w.

@@ -32,7 +32,12 @@ func (e *ending) findCause(st recap.Statement) {
 	}
 
 	// Fewer faults are enough only if the same request goes wrong, with whatever value, and if it fails for the same reason.
+	// A takeover must be from the same leaders, since a replay may elect a node that then crashes.
 	cause := e.recording.FindCause(func(other recap.Summary) bool {
+		if first.Kind == recap.Takeover && !slices.Equal(recap.ListReplacedLeaders(other.End.State()), recap.ListReplacedLeaders(e.w)) {
+			return false
+		}
+
 		isAlike := func(f recap.Finding) bool {
 			isSame := f.Is(first) && (first.Request == nil || (f.Request != nil && isSameRequest(f.Request, first.Request)))
 			return isSame && (first.Kind != recap.Failed || other.Explain(f) == e.summary.Explain(first))

@@ -90,3 +90,17 @@ func TestLostDiskIsNoCauseOfAnEarlierOverwrite(t *testing.T) {
 		expectText(t, closing, "was acknowledged, but a concurrent write overwrote it.", "is lost")
 	}
 }
+
+func TestCrashOfAFollowerIsNoCauseOfATakeover(t *testing.T) {
+	s := startClusterFor(t, "raft servers=3", 5, 0)
+	disturb(t, s, "clients off; fire S1 election; 5s; crash S3; 6s; crash S1; restart S3; 25s")
+	_, closing := animate(t, recordingOf(t, s))
+	expectText(t, closing, "took over.", "Cause: S3")
+}
+
+func TestSecondViolationIsToldInItsOwnWords(t *testing.T) {
+	s := startClusterFor(t, "paxos", 1, 0)
+	disturb(t, s, "clients off; crash A3; call P1 propose kiwi; 9s; crash A2 lose=disk; restart A2; restart A3; crash A1; call P2 propose lime; 9s")
+	_, closing := animate(t, recordingOf(t, s))
+	expectText(t, closing, "A2 had promised 1.P1", "chosen: ‘promises only rise’")
+}
