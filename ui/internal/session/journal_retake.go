@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"slices"
 
 	"synod/engine/script"
@@ -138,16 +139,27 @@ func (r *retaker) repeatDeletions() {
 // repeatTrim replaces the script's trim, if the user has changed or deleted it.
 func (r *retaker) repeatTrim(recording *script.Script) {
 	h, doc := &recording.Head, r.History.Doc()
-	old := doc.Trim()
+	old, through := doc.Trim(), r.Timeline.Cursor()
 	if recfile.IsTrimmed(h) {
 		old = old.Within(r.names.Has) // a recording has only as much of it as it has reached
+		through = cmp.Or(r.findTrimmedPoint(), through)
 	} else if !slices.ContainsFunc(recording.Entries, recfile.IsTrimDeletion) {
 		return
 	}
 
-	if trim := rundoc.NewTrim(h.Begin, h.End, doc.LineThrough(r.Timeline.Cursor())); trim != old {
+	if trim := rundoc.NewTrim(h.Begin, h.End, doc.LineThrough(through)); trim != old {
 		r.Journal.ReplaceTrim(trim)
 	}
+}
+
+// findTrimmedPoint returns the point that tells the line of the recording's trim, or nil. The cursor does not, since the script
+// may go on from there to an ending that the recording lacks.
+func (r *retaker) findTrimmedPoint() *timeline.Point {
+	start := r.Timeline.Start()
+	if through := rundoc.Open(r.recording, start.State()).Trim().Through; through != nil {
+		return recfile.PointLike(start, through)
+	}
+	return nil
 }
 
 // deleteTexts deletes some kinds of text at the cursor.
