@@ -445,6 +445,8 @@ func (h *historyTrial) undo() bool {
 	delete(h.model.actedAt, pathOf(h.cursor()))
 	if slices.ContainsFunc(h.session().Inputs.PendingAt(h.cursor()).Lines, isOwnDelay) { // the next step follows that action
 		h.model.actedAt[pathOf(h.cursor())] = maps.Clone(h.model.fates)
+	} else if cutsLater { // the scheduler may take the same step without the request
+		h.model.actedAt[pathOf(h.cursor())] = stepFates{}
 	}
 	h.observe()
 	return true

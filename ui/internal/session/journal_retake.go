@@ -219,7 +219,7 @@ func (r *retaker) retakeEntry(e *script.Entry) bool {
 	case script.Answered:
 		r.retakeAnswer(e)
 	case script.Keep:
-		if !r.isScriptARecording() || r.findNextVisit() == nil { // any other is the script's own, which may undo it later
+		if !r.isScriptsKeep() {
 			r.History.Restore(r.Timeline.Cursor())
 		}
 	case script.Mark:
@@ -233,6 +233,15 @@ func (r *retaker) retakeEntry(e *script.Entry) bool {
 		r.inputs, r.hasInputs = recfile.AddInput(r.inputs, own), true
 	}
 	return true
+}
+
+// isScriptsKeep reports whether the open script restores the steps to the cursor at this point too. It may undo them later.
+func (r *retaker) isScriptsKeep() bool {
+	next, visits := r.findNextVisit(), r.History.Opened().Visits()
+	if next == nil || visits[r.followed].At != r.Timeline.Cursor() {
+		return false
+	}
+	return slices.ContainsFunc(visits[r.followed:next.ID], func(v *rundoc.Visit) bool { return v.Has(script.Keep) })
 }
 
 // isScriptStep reports whether e, with the inputs before it, is the open script's next step.

@@ -116,7 +116,7 @@ func (d *Doc) findOmissions(isInFile func(*timeline.Point) bool, at Position) (h
 	hasSteps = slices.ContainsFunc(at.Pending, func(e script.Entry) bool { return e.Line == 0 })
 	for _, v := range d.visits {
 		if v.IsOwn && !d.IsCut(v.At) {
-			hasEdit := v.has(script.Narrate, script.Chapter, script.Ask, script.Mark, script.Note, script.Expect)
+			hasEdit := v.Has(script.Narrate, script.Chapter, script.Ask, script.Mark, script.Note, script.Expect)
 			hasSteps = hasSteps || !isInFile(v.At) || hasEdit
 			hasEdits = hasEdits || hasEdit
 		}

@@ -204,7 +204,7 @@ func (e *Editor) SetText(text *script.Entry) {
 	}
 
 	// The first of the stop's visits that has such text gets the new one.
-	visits := slices.DeleteFunc(e.cursor.Visits(), func(v *Visit) bool { return !v.has(text.Kind) })
+	visits := slices.DeleteFunc(e.cursor.Visits(), func(v *Visit) bool { return !v.Has(text.Kind) })
 	if len(visits) == 0 {
 		visits = []*Visit{e.cursor.Visit}
 	}

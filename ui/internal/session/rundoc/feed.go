@@ -154,7 +154,7 @@ func (f *Feed) addMove(v *Visit) {
 		step := *v
 		step.Inputs = recfile.WithoutKind(v.Inputs, script.WhatIf)
 		f.writeStep(&step)
-	} else if v.ID > 0 {
+	} else if len(f.order) > 0 || v.ID > 0 {
 		f.writeJump(v.At) // even to where the feed is, or two visits would share their text
 	}
 	f.order, f.moveOf[v.ID] = append(f.order, v.ID), f.moves

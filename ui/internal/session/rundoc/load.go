@@ -115,7 +115,7 @@ func (d *Doc) findPosition() Position {
 		if v.hides() == script.Undone {
 			abandonAfter(at)
 		}
-		if v.has(script.Delay, script.Queue, script.WhatIf) {
+		if v.Has(script.Delay, script.Queue, script.WhatIf) {
 			abandonAfter(at)
 			pending[at] = v.inputsAfter()
 		}

@@ -71,7 +71,7 @@ func (d *Doc) findPrepared() pointSet {
 	prepare(d.FirstVisit(d.Trim().Through))
 	prepare(d.FirstVisit(d.EndOfLine(d.saved.At)))
 	for _, v := range d.visits {
-		if v.has(script.Narrate, script.Chapter, script.Ask) && !d.IsCut(v.At) {
+		if v.Has(script.Narrate, script.Chapter, script.Ask) && !d.IsCut(v.At) {
 			prepare(v)
 		}
 	}

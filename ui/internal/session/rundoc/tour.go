@@ -128,13 +128,13 @@ func (d *Doc) isWritten(v *Visit) bool {
 	case d.IsRecording() && d.head.Lesson.ID == "":
 		return v.IsStep && v.Author != script.You && !v.At.Timing.Timed() && !v.InWhatIf
 	}
-	return v.IsStep || v.has(script.Mark, script.Unlock, script.Show, script.Note, script.Expect)
+	return v.IsStep || v.Has(script.Mark, script.Unlock, script.Show, script.Note, script.Expect)
 }
 
 // splitPasses returns the stretches between jumps, without the moves that only lead from one to the next.
 func (d *Doc) splitPasses(shows pointSet) (passes [][]*Visit) {
 	var pass []*Visit
-	isTold := func(v *Visit) bool { return v.isFirst() || len(v.Text()) > 0 || v.has(script.Note) || d.isWritten(v) }
+	isTold := func(v *Visit) bool { return v.isFirst() || len(v.Text()) > 0 || v.Has(script.Note) || d.isWritten(v) }
 	finish := func() {
 		for len(pass) > 0 && !isTold(pass[len(pass)-1]) {
 			pass = pass[:len(pass)-1]

@@ -57,7 +57,8 @@ func isText(e *script.Entry) bool {
 	return recfile.IsText(*e) || e.Kind == script.Evidence || e.Kind == script.Try
 }
 
-func (v *Visit) has(kinds ...script.EntryKind) bool {
+// Has reports whether the visit has an entry of one of some kinds.
+func (v *Visit) Has(kinds ...script.EntryKind) bool {
 	return slices.ContainsFunc(v.After, func(ev script.Event) bool { return slices.Contains(kinds, ev.Entry.Kind) })
 }
 
