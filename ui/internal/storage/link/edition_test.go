@@ -140,3 +140,23 @@ func TestLinkOfTodayHasEveryCorrection(t *testing.T) {
 		t.Error("got no error, want one for the step that only an earlier edition has")
 	}
 }
+
+func TestLinkOfAnOldRecordingPlaysAlthoughAMessageWasReworded(t *testing.T) {
+	const path = "../../../../presets/testdata/recordings/2026-11-28/fifo-broadcast.synod" // Zab's reply has since gained a zxid
+	text, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := script.Parse(path, text)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	address, err := link.Of(s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := playWhole(t, readLink(t, "#"+address)).End.Step; got != 22 {
+		t.Errorf("got a link that ends at step %d, want 22", got)
+	}
+}

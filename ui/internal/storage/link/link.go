@@ -64,6 +64,7 @@ type extras struct{ text, timing, rest bool }
 // Encode is like Of, but includes the comparison.
 func (c Contents) Encode() (link string, err error) {
 	c.Run, _ = recfile.Upgrade(c.Run, nil)
+	c.Run = recfile.WithTodaysTexts(c.Run)
 	for _, x := range []extras{{true, true, true}, {text: true, rest: true}, {timing: true, rest: true}, {rest: true}, {}} {
 		link, err = c.encode(x)
 		if !errors.Is(err, ErrLong) {
