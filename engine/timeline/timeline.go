@@ -217,8 +217,7 @@ func (t *Timeline) Jump(p *Point) {
 		return
 	}
 
-	t.switchRun(p.Branch.Tip())
-	t.moveCursor(p)
+	t.Select(p.Branch.Tip(), p.Step)
 }
 
 // Select makes the run to end the current one, and moves the cursor to its given step. end must not be concealed.
