@@ -172,8 +172,9 @@ func openLongRun(b testing.TB) *Model {
 	}
 	tl := m.app.CurrentRun().Timeline
 	take := func(c engine.Choice) {
-		if _, err := tl.Take(c); err != nil {
-			b.Fatal(err)
+		before := tl.Cursor()
+		if result := m.app.CurrentRun().Take(c); tl.Cursor() == before {
+			b.Fatal(result.Text)
 		}
 	}
 	for n := 0; tl.Cursor().Step < steps || len(tl.Cursor().World.Flight()) < 200; n++ {
@@ -184,7 +185,6 @@ func openLongRun(b testing.TB) *Model {
 			take(flight[0].Choice(engine.DeliverMsg))
 		}
 	}
-	m.app.CurrentRun().Jump(tl.Cursor())
 	return m
 }
 
