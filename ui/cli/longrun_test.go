@@ -138,6 +138,7 @@ func reportGrowth(b *testing.B, prefix string, short, long *exec.Cmd) {
 
 // measureCommand returns the processor time of a command, and the size of its output.
 func measureCommand(b *testing.B, cmd *exec.Cmd) (seconds, bytes float64) {
+	cmd.Env = append(cmd.Env, "SYNOD_LONG=1") // the quick tests' memory limit would make it collect garbage all the time
 	out, err := cmd.Output()
 	if err != nil {
 		b.Fatalf("%s: %v", cmd, err)
