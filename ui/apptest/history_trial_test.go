@@ -187,6 +187,8 @@ func (h *historyTrial) beginRun(isResumed bool) {
 	h.shown.addAll(h.model.fates)
 	if before.trim == h.model.opened.trim { // the file still has it, even if it rests or is lifted
 		h.model.trim, h.model.lifts = before.trim, before.lifts
+	} else if before.trimInForce() == (pathTrim{}) { // the log still has one that rests
+		h.model.trim = before.trim
 	}
 }
 

@@ -31,10 +31,14 @@ func (j *Journal) SetTrim(begin, end int) {
 	if end <= begin {
 		end = 0 // no limit
 	}
-	j.ReplaceTrim(rundoc.NewTrim(begin, end, j.session.History.LineEnd()))
+	trim := rundoc.NewTrim(begin, end, j.session.History.LineEnd())
+	j.edit(func() {
+		j.session.History.Restore(trim.Through)
+		j.session.History.SetTrim(trim)
+	})
 }
 
-// ReplaceTrim is SetTrim for any line.
+// ReplaceTrim is SetTrim for any line. It restores no step, so the trim may rest.
 func (j *Journal) ReplaceTrim(trim rundoc.Trim) { j.edit(func() { j.session.History.SetTrim(trim) }) }
 
 // edit makes a change to the history, which the recording's file must have.

@@ -46,7 +46,7 @@ func (j *Journal) RestoreRecording(recording *script.Script) {
 	r.repeatDeletions()
 	r.finish()
 
-	r.repeatTrim(recording)
+	r.repeatTrim()
 	_ = j.EditHeader(recording.Head) // it comes from a file
 	if left != nil {
 		s.Jump(left)
@@ -137,29 +137,21 @@ func (r *retaker) repeatDeletions() {
 }
 
 // repeatTrim replaces the script's trim, if the user has changed or deleted it.
-func (r *retaker) repeatTrim(recording *script.Script) {
-	h, doc := &recording.Head, r.History.Doc()
-	old, through := doc.Trim(), r.Timeline.Cursor()
-	if recfile.IsTrimmed(h) {
-		old = old.Within(r.names.Has) // a recording has only as much of it as it has reached
-		through = cmp.Or(r.findTrimmedPoint(), through)
-	} else if !slices.ContainsFunc(recording.Entries, recfile.IsTrimDeletion) {
+func (r *retaker) repeatTrim() {
+	if !recfile.IsTrimmed(&r.recording.Head) && !slices.ContainsFunc(r.recording.Entries, recfile.IsAppliedTrim) {
 		return
 	}
 
-	if trim := rundoc.NewTrim(h.Begin, h.End, doc.LineThrough(through)); trim != old {
+	start, doc := r.Timeline.Start(), r.History.Doc()
+	trim, old := rundoc.Open(r.recording, start.State()).TrimEvenIfResting(), doc.TrimEvenIfResting()
+	if trim.Through != nil {
+		through := cmp.Or(recfile.PointLike(start, trim.Through), r.Timeline.Cursor())
+		trim = rundoc.NewTrim(trim.Begin, trim.End, doc.LineThrough(through))
+		old = old.Within(r.names.Has) // a recording has only as much of it as it has reached
+	}
+	if trim != old {
 		r.Journal.ReplaceTrim(trim)
 	}
-}
-
-// findTrimmedPoint returns the point that tells the line of the recording's trim, or nil. The cursor does not, since the script
-// may go on from there to an ending that the recording lacks.
-func (r *retaker) findTrimmedPoint() *timeline.Point {
-	start := r.Timeline.Start()
-	if through := rundoc.Open(r.recording, start.State()).Trim().Through; through != nil {
-		return recfile.PointLike(start, through)
-	}
-	return nil
 }
 
 // deleteTexts deletes some kinds of text at the cursor.
@@ -300,8 +292,9 @@ func (r *retaker) retakeJump(e *script.Entry) bool {
 	case e.Hides == script.Undone:
 		first := from.Up(from.Step - to.Step - 1)
 		r.revealRecording()
-		wasRepeated := r.rewindBefore(first)
-		r.resumeAfterUndo(nil, first, r.IsScripted(first) && !wasRepeated) // the inputs that remain are the next lines
+		r.History.ForgetRepetition(first) // the file has the step only because it was saved before the undo
+		r.rewindBefore(first)
+		r.resumeAfterUndo(nil, first, r.IsScripted(first)) // the inputs that remain are the next lines
 		r.refresh()
 	case e.Hides == script.Removed:
 		r.Journal.Prune(from.Up(from.Step - to.Step - 1).Branch)

@@ -121,6 +121,13 @@ func (e *Editor) Undo(p *timeline.Point) (isKept bool) {
 	return e.doc.Keeps(p)
 }
 
+// ForgetRepetition makes Undo cut the step to p, even if the user has only repeated it.
+func (e *Editor) ForgetRepetition(p *timeline.Point) {
+	if before, isOwn := e.actions[p]; isOwn && before.doc.Keeps(p) {
+		delete(e.actions, p)
+	}
+}
+
 // Remove removes a branch and its descendants from replays, exports and the timeline.
 func (e *Editor) Remove(b *timeline.Branch) error {
 	first := b.Points[0]
@@ -239,9 +246,9 @@ func (e *Editor) SetMark(name string) error {
 	return nil
 }
 
-// SetTrim replaces the trim.
+// SetTrim replaces the trim. If its step is cut, it rests.
 func (e *Editor) SetTrim(t Trim) {
-	e.beginEdit(t.Through)
+	e.beginEdit(nil)
 	e.setDoc(e.doc.SetTrim(t))
 }
 

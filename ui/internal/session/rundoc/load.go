@@ -26,6 +26,8 @@ func Load(player *script.Player) *Doc {
 		if d.IsCut(d.last().At) { // the numbers refer to the steps that were cut
 			d.trim = NewTrim(s.Head.Begin, s.Head.End, d.LineThrough(d.last().At))
 		}
+	} else if d.Trim().Through != nil { // of the trims in its edits, only one that still rests remains
+		d.trim = Trim{}
 	}
 	return d
 }
@@ -40,6 +42,7 @@ func Open(s *script.Script, start *engine.World) *Doc {
 // read appends the entries that a player has yet to play. No other Doc may have the last visit.
 func (d *Doc) read(player *script.Player) {
 	scheduler := sim.New(player.Timeline())
+	var logged Trim
 	for e := player.Upcoming(); e != nil; e = player.Upcoming() {
 		author := d.findAuthor(e, player.At(), scheduler)
 		ev, _ := player.Next()
@@ -58,7 +61,23 @@ func (d *Doc) read(player *script.Player) {
 		if e.Kind == script.Keep {
 			d.restore(ev.Point)
 		}
+		if recfile.IsAppliedTrim(*e) {
+			logged = d.readTrimEdit(e, logged, player.Timeline())
+		}
 	}
+}
+
+// readTrimEdit applies an edit of the trim that follows another, and returns its value. A log has the trim that is in force, so
+// it also deletes one that has only begun to rest. The Doc keeps that one.
+func (d *Doc) readTrimEdit(e *script.Entry, previous Trim, tree *timeline.Timeline) Trim {
+	begin, end, point := recfile.ParseTrimEdit(e.Text)
+	edit := NewTrim(begin, end, cmp.Or(tree.Find(point), d.last().At))
+
+	beginsToRest := edit.Through == nil && previous.Through != nil && d.Trim().Through == nil
+	if !beginsToRest {
+		d.trim = edit
+	}
+	return edit
 }
 
 // firstEncodingWithAuthors is the first in which every recording marks the user's steps.

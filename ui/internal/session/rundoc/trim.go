@@ -48,14 +48,18 @@ func withTrim(h script.Head, t Trim) script.Head {
 	return h
 }
 
-// Trim returns the trim that is in force. A trim rests while its last step is cut, or all its steps are. A fault or a request
-// beyond its end lifts that end, for as long as the step is kept.
+// Trim returns the trim that is in force. A trim rests while its last step is cut, or all its steps are.
 func (d *Doc) Trim() Trim {
 	kept, cut := d.countStepsFrom(d.trim.Through)
-	switch {
-	case d.IsCut(d.trim.Through), d.trim.End == 0 && kept == 0 && cut > 0:
+	if d.IsCut(d.trim.Through) || (d.trim.End == 0 && kept == 0 && cut > 0) {
 		return Trim{}
-	case slices.ContainsFunc(d.lifts, d.Keeps):
+	}
+	return d.TrimEvenIfResting()
+}
+
+// TrimEvenIfResting returns the trim. A fault or a request beyond its end lifts that end, for as long as the step is kept.
+func (d *Doc) TrimEvenIfResting() Trim {
+	if slices.ContainsFunc(d.lifts, d.Keeps) {
 		return d.trim.withoutEnd()
 	}
 	return d.trim

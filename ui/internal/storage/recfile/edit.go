@@ -149,10 +149,8 @@ func ApplyEdits(s *script.Script) (warnings []string) {
 
 // applyEdit applies the edit in a comment to the outline, or to its header h.
 func (o *outline) applyEdit(h *script.Head, comment string) error {
-	if m := trimEdit.FindStringSubmatch(comment); m != nil {
-		begin, _ := strconv.Atoi(m[1]) // the pattern admits only numbers
-		end, _ := strconv.Atoi(m[2])
-		return o.applyTrimEdit(h, begin, end, m[3])
+	if trimEdit.MatchString(comment) {
+		return o.applyTrimEdit(h, comment)
 	}
 	if m := textEdit.FindStringSubmatch(comment); m != nil {
 		laterVisits, _ := strconv.Atoi(m[3]) // 0 if it is missing
@@ -176,20 +174,19 @@ func (o *outline) applyEdit(h *script.Head, comment string) error {
 }
 
 // applyTrimEdit sets the trim of the line through a point. Without a point, it is the current line.
-func (o *outline) applyTrimEdit(h *script.Head, begin, end int, point string) error {
+func (o *outline) applyTrimEdit(h *script.Head, comment string) error {
+	begin, end, point := ParseTrimEdit(comment)
 	if end > 0 && end <= begin {
 		return fmt.Errorf("the trim ends at step %d; expected a step after %d, or 0 for the end of the run", end, begin)
 	}
 
 	h.Begin, h.End = begin, end
-	if !IsTrimmed(h) {
-		o.add(script.Entry{Kind: script.Blank, Text: trimWord})
-	}
-
 	o.trimmed = o.byName[point]
 	if o.trimmed == nil {
 		o.trimmed = o.current().at.firstTip().ancestorAt(max(begin, end))
 	}
+
+	o.add(script.Entry{Kind: script.Blank, Text: TrimEdit(begin, end, o.trimmed.id()).Text})
 	return nil
 }
 
@@ -271,10 +268,16 @@ func IsDeletion(e script.Entry, kind script.EntryKind) bool {
 	return e.Kind == script.Blank && e.Text == textWords[kind]
 }
 
-const trimWord = "trim"
+// IsAppliedTrim reports whether e is the blank line that ApplyEdits leaves in place of an edit of the trim.
+func IsAppliedTrim(e script.Entry) bool { return e.Kind == script.Blank && trimEdit.MatchString(e.Text) }
 
-// IsTrimDeletion is IsDeletion for the trim.
-func IsTrimDeletion(e script.Entry) bool { return e.Kind == script.Blank && e.Text == trimWord }
+// ParseTrimEdit returns the values in the text of a valid edit of the trim.
+func ParseTrimEdit(text string) (begin, end int, point string) {
+	m := trimEdit.FindStringSubmatch(text)
+	begin, _ = strconv.Atoi(m[1]) // the pattern admits only numbers
+	end, _ = strconv.Atoi(m[2])
+	return begin, end, m[3]
+}
 
 func unquoteEdit(quoted string) (string, error) {
 	text, err := strconv.Unquote(quoted)
