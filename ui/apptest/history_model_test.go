@@ -297,12 +297,16 @@ func (m *historyModel) restore(last stepPath) {
 // trimInForce returns the trim that a file must have.
 func (m *historyModel) trimInForce() pathTrim {
 	switch {
-	case m.fates[m.trim.through] == cutStep, m.trim != (pathTrim{}) && m.trim.end == 0 && m.isAllCutAfter(m.trim.through):
+	case m.isTrimResting():
 		return pathTrim{}
 	case slices.ContainsFunc(m.lifts, func(p stepPath) bool { return m.fates[p] == keptStep }):
 		return pathTrim{m.trim.begin, 0, m.trim.through.upTo(m.trim.begin)}
 	}
 	return m.trim
+}
+
+func (m *historyModel) isTrimResting() bool {
+	return m.fates[m.trim.through] == cutStep || (m.trim != (pathTrim{}) && m.trim.end == 0 && m.isAllCutAfter(m.trim.through))
 }
 
 // isAllCutAfter reports whether some steps follow one, and the user has undone or removed them all.

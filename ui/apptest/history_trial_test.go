@@ -187,7 +187,7 @@ func (h *historyTrial) beginRun(isResumed bool) {
 	h.shown.addAll(h.model.fates)
 	if before.trim == h.model.opened.trim { // the file still has it, even if it rests or is lifted
 		h.model.trim, h.model.lifts = before.trim, before.lifts
-	} else if before.trimInForce() == (pathTrim{}) { // the log still has one that rests
+	} else if before.isTrimResting() { // the log still has it
 		h.model.trim = before.trim
 	}
 }

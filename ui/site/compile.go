@@ -14,17 +14,20 @@ import (
 )
 
 // buildFlags are those of the programs. Without inlining, a program is a fifth smaller. Go's runtime keeps it, for the
-// speed of its allocator and maps.
-var buildFlags = []string{"-trimpath", "-gcflags=all=-l", "-gcflags=runtime=", "-gcflags=internal/...=", "-ldflags=-s -w"}
+// speed of its allocator and maps. The code that tries to keep each new slice on the stack would add a hundredth.
+var buildFlags = []string{
+	"-trimpath",
+	"-gcflags=all=-l -d=variablemakethreshold=0",
+	"-gcflags=runtime=",
+	"-gcflags=internal/...=",
+	"-ldflags=-s -w",
+}
 
 // The programs, as the last arguments of go build.
 var (
 	terminalPackage = []string{"."}
 	coursePackage   = []string{"-tags=course", "synod/ui/site/course"}
 )
-
-// programCompression is the level of gzip for the programs, which every visitor downloads.
-const programCompression = 8
 
 // compileWasm builds a package of the running program's source, and returns the gzipped WebAssembly module. args are
 // the last arguments of go build.
@@ -63,7 +66,7 @@ func compileWasm(ctx context.Context, progress Progress, args []string) (wasm []
 // compress gzips a program, which takes seconds.
 func compress(ctx context.Context, wasm []byte) ([]byte, error) {
 	var packed bytes.Buffer
-	w, _ := gzip.NewWriterLevel(&packed, programCompression) // it fails only for an invalid level
+	w, _ := gzip.NewWriterLevel(&packed, gzip.BestCompression) // it fails only for an invalid level
 	for part := range slices.Chunk(wasm, 1<<18) {
 		if _, err := w.Write(part); err != nil || ctx.Err() != nil {
 			return nil, errors.Join(err, ctx.Err())
