@@ -162,7 +162,9 @@ var comparison = regexp.MustCompile(`^([^<=!]+)(<=|!=|=)(.+)$`)
 // meets reports whether a condition of an excuse is true.
 func (r *run) meets(condition string) bool {
 	m := comparison.FindStringSubmatch(condition)
-	switch {
+	switch id, isExcuse := strings.CutPrefix(condition, "unsafe:"); {
+	case isExcuse:
+		return r.isExcused(id)
 	case m == nil:
 		return slices.ContainsFunc(strings.Split(condition, "|"), func(word string) bool { return r.events[word] || r.settings[word] == switchedOff })
 	case m[2] == "<=":
