@@ -143,6 +143,7 @@ func (e *Editor) Remove(b *timeline.Branch) error {
 		e.cursor = e.line[step]
 	}
 	e.moveTo(e.cursor)
+	e.LogCursor() // or the log would end at the fork, which may be undone
 	return nil
 }
 

@@ -42,7 +42,6 @@ func Open(s *script.Script, start *engine.World) *Doc {
 // read appends the entries that a player has yet to play. No other Doc may have the last visit.
 func (d *Doc) read(player *script.Player) {
 	scheduler := sim.New(player.Timeline())
-	var logged Trim
 	for e := player.Upcoming(); e != nil; e = player.Upcoming() {
 		author := d.findAuthor(e, player.At(), scheduler)
 		ev, _ := player.Next()
@@ -62,22 +61,18 @@ func (d *Doc) read(player *script.Player) {
 			d.restore(ev.Point)
 		}
 		if recfile.IsAppliedTrim(*e) {
-			logged = d.readTrimEdit(e, logged, player.Timeline())
+			d.readTrimEdit(e, player.Timeline())
 		}
 	}
 }
 
-// readTrimEdit applies an edit of the trim that follows another, and returns its value. A log has the trim that is in force, so
-// it also deletes one that has only begun to rest. The Doc keeps that one.
-func (d *Doc) readTrimEdit(e *script.Entry, previous Trim, tree *timeline.Timeline) Trim {
-	begin, end, point := recfile.ParseTrimEdit(e.Text)
-	edit := NewTrim(begin, end, cmp.Or(tree.Find(point), d.last().At))
-
-	beginsToRest := edit.Through == nil && previous.Through != nil && d.Trim().Through == nil
-	if !beginsToRest {
-		d.trim = edit
+// readTrimEdit applies an edit of the trim. One that only says that the trim rests leaves it as it is.
+func (d *Doc) readTrimEdit(e *script.Entry, tree *timeline.Timeline) {
+	begin, end, name := recfile.ParseTrimEdit(e.Text)
+	point := cmp.Or(tree.Find(name), d.last().At)
+	if begin > 0 || end > 0 || point != d.trim.Through {
+		d.trim = NewTrim(begin, end, point)
 	}
-	return edit
 }
 
 // firstEncodingWithAuthors is the first in which every recording marks the user's steps.

@@ -17,6 +17,7 @@ type log struct {
 	lastCut int         // the ID of the last jump that cuts one of those visits
 	head    script.Head // as the lines so far have it
 	trim    Trim        // likewise
+	rests   bool        // they say that this trim rests
 	set     Trim        // as the script or the user has last set it
 }
 
@@ -43,11 +44,23 @@ func (l *log) commit(d *Doc) {
 	}
 	l.head.Title, l.head.Speed, l.head.NoPauses = d.head.Title, d.head.Speed, d.head.NoPauses
 
-	if trim := d.Trim().Within(l.Has); trim != l.trim || d.trim != l.set {
-		l.add(recfile.TrimEdit(trim.Begin, trim.End, l.NameOf(trim.Through)))
-		l.trim, l.set = trim, d.trim
-	}
+	l.addTrim(d)
 	l.write(l.flush())
+}
+
+// addTrim writes the edits that bring the trim up to date.
+func (l *log) addTrim(d *Doc) {
+	trim := d.TrimEvenIfResting().Within(l.Has)
+	rests := trim.Through != nil && d.Trim().Through == nil
+
+	isNew := trim != l.trim || d.trim != l.set
+	if isNew || (l.rests && !rests) {
+		l.add(recfile.TrimEdit(trim.Begin, trim.End, l.NameOf(trim.Through)))
+	}
+	if rests && (isNew || !l.rests) {
+		l.add(recfile.TrimEdit(0, 0, l.NameOf(trim.Through)))
+	}
+	l.trim, l.set, l.rests = trim, d.trim, rests
 }
 
 func (l *log) addVisit(d *Doc, v *Visit) {

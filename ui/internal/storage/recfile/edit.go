@@ -22,7 +22,8 @@ import (
 //	# edit pauses false
 //
 // It replaces the narration, the chapter title or the question after so many steps and jumps of the file, or a value of the
-// header. A trim names its last point or, if it has no end, its first. Earlier releases named none.
+// header. A trim names its last point or, if it has no end, its first. Earlier releases named none. The numbers
+// 0 0 delete the trim, or with its point, say that it rests because its steps are undone.
 //
 // Links and earlier releases name a point instead of a move, as in "edit a39 note". If several visits to that point have text,
 // the edit applies to the last so far. With -1 before its text, it applies to the one before that.
@@ -140,7 +141,7 @@ func ApplyEdits(s *script.Script) (warnings []string) {
 		}
 	}
 
-	if p := o.trimmed; p != nil && !(p.leadsTo(o.current().at.firstTip()) && p.leadsTo(o.branchEnd())) {
+	if p := o.trimmed; p != nil && IsTrimmed(&s.Head) && !(p.leadsTo(o.current().at.firstTip()) && p.leadsTo(o.branchEnd())) {
 		o.add(script.Entry{Kind: script.Back, Text: p.id(), Comment: toTrimComment})
 	}
 	s.Entries = o.entries()
