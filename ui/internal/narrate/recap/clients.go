@@ -55,7 +55,7 @@ func (s *summarizer) readResult(f Finding, n int) {
 		s.add(f)
 	case r.HasFailed():
 		s.Succeeded++
-		f.Kind, f.At = Retried, cmp.Or(s.ended[r[0].ID], f.At)
+		f.Kind, f.Size, f.At = Retried, len(r)-1, cmp.Or(s.ended[r[0].ID], f.At)
 		s.add(f)
 	default:
 		s.Succeeded++

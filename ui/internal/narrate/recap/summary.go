@@ -32,7 +32,7 @@ const (
 	FewCopies                   // an acknowledged value lacks Size of its copies
 	Uninformed                  // Size learners lack the chosen value
 	Takeover                    // the leader has changed Size times
-	Retried                     // a request has not succeeded, but its repetition has
+	Retried                     // a request has succeeded after Size attempts that did not
 	Duration                    // a request has succeeded at once, after Size seconds
 )
 

@@ -118,6 +118,32 @@ func TestLedgerCitesTheStaleAttemptAndNotTheFailedOne(t *testing.T) {
 	}
 }
 
+func TestLedgerCitesTheAttemptThatGotNoResult(t *testing.T) {
+	_, s := playTrial(t, "zab", typed, 52015) // a write is refused, and its repetition gets no result
+	c := s.Inquiry.CompareWithoutFaults()
+	rows := c.LedgerAt(len(c.Steps) - 1).Rows
+	cited := slices.IndexFunc(rows, func(row whatif.LedgerRow) bool { return row.IsCited })
+	if !strings.Contains(c.Headline, "got no result") || cited < 0 || rows[cited].Cells[1].Answer != "no result" {
+		t.Errorf("got %q with the rows %+v, want the attempt without a result cited", c.Headline, rows)
+	}
+}
+
+func TestBothSidesFollowARequestToItsLastAttempt(t *testing.T) {
+	_, s := playTrial(t, "raft", mixed, 52018) // the user sends a read to a follower, and the client repeats it
+	c := s.Inquiry.CompareWithoutFaults()
+	if row := c.LedgerAt(len(c.Steps) - 1).Rows[0]; row.Cells[0].Answer != row.Cells[1].Answer {
+		t.Errorf("%s: got %q without the faults and %q with them, want the same", row.Request, row.Cells[0].Answer, row.Cells[1].Answer)
+	}
+}
+
+func TestFurtherFailedAttemptIsAFinding(t *testing.T) {
+	_, s := playTrial(t, "raft", typed, 52013) // a read fails three times without the faults, and four times with them
+	c := s.Inquiry.CompareWithoutFaults()
+	if !slices.ContainsFunc(c.Findings, func(f recap.Finding) bool { return f.Kind == recap.Retried }) {
+		t.Errorf("got %q, want the read among its findings", c.Headline)
+	}
+}
+
 // Random trials seldom meet a handoff that is still under way.
 func TestFaultIsEnoughOnlyIfItIsForAUserWhoWaitsForQuiet(t *testing.T) {
 	call := func(client engine.NodeID, name, args string) move {
@@ -243,7 +269,7 @@ func (q *inquiry) checkChosenValue() {
 func (q *inquiry) checkSufficientFaults() {
 	faults := q.comparison.Faults
 	namesFaults := slices.ContainsFunc(faults, func(f whatif.Fault) bool { return f.IsEnough })
-	if !namesFaults || strings.Contains(q.comparison.Scope, "This covers") {
+	if !namesFaults || strings.Contains(q.comparison.Scope, "This covers") || q.comparison.Findings[0].Request == nil {
 		return
 	}
 
@@ -253,13 +279,21 @@ func (q *inquiry) checkSufficientFaults() {
 			continue
 		}
 		switch realAnswer := q.contradict(onlyNamed, q.with, row.Cells[1].OpID); {
-		case realAnswer == "":
+		case realAnswer == "", hasAttemptInDoubt(onlyNamed(0), findByID(q.with.State(), row.Cells[1].OpID)):
 		case q.isAutomatic:
 			q.findings[enoughThen] = row.Request + " really gets " + realAnswer
 		default:
 			q.findings[isEnough] = row.Request + " really gets " + realAnswer
 		}
 	}
+}
+
+// hasAttemptInDoubt reports whether a side's attempt has got no result, and so has one at the same call in a real run, where
+// none succeeds. It does not matter which attempt that is.
+func hasAttemptInDoubt(real *timeline.Point, attempt *engine.Op) bool {
+	attempts := slices.DeleteFunc(listRequests(real), func(op *engine.Op) bool { return nameCall(op) != nameCall(attempt) })
+	isInDoubt := func(op *engine.Op) bool { return op.Outcome == engine.Unknown }
+	return isInDoubt(attempt) && slices.ContainsFunc(attempts, isInDoubt) && !slices.ContainsFunc(attempts, isSuccess)
 }
 
 func nameCall(op *engine.Op) string {
@@ -338,6 +372,9 @@ func (tr *trial) contradict(real realRuns, side *timeline.Point, id string) (rea
 		}
 		inReal, inSide := findSame(end, side, id)
 		if inReal == nil || inSide.Outcome == engine.Pending || nameAnswer(inReal) == nameAnswer(inSide) { // a side may stop earlier
+			return ""
+		}
+		if tr.isAutomatic && tr.isTyped(inSide) && !slices.Equal(inReal.Args, inSide.Args) { // an automatic call, via another server
 			return ""
 		}
 		realAnswer = nameAnswer(inReal)

@@ -122,7 +122,7 @@ func (s *side) endingOf(key requestKey) ending {
 	request, _ := s.findRequest(key)
 	e := ending{op: findOp(s.World(), cmp.Or(request.opID, key.earlierOpID)), isRetried: request.retries > 0}
 
-	if e.op != nil && e.op.Outcome != engine.OK && s.Clients { // its client may have repeated it after other requests
+	if e.op != nil && e.op.Outcome != engine.OK && s.experiment.userSide.Clients { // its client may have repeated it after other requests
 		attempts := recap.ListRequests(s.World()).Find(e.op.ID)
 		e.op, e.isRetried = attempts.Last(), len(attempts) > 1
 		e.write = attempts.Trace(s.Point)

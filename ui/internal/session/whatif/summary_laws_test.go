@@ -132,7 +132,8 @@ func (a *audit) confirms(f recap.Finding) bool {
 		return a.servesNoWrite(f.At) && time.Duration(f.Size)*time.Second <= sumDelays(a.line[f.At.Step+1:])
 	case recap.FalseLock:
 		card, _ := a.w.Card(engine.NodeID(listWords(f.Subject)[0]))
-		return slices.ContainsFunc(card.Rows, func(r engine.Row) bool { return strings.Contains(r.Label+r.Text, "has lock") })
+		showsLock := func(r engine.Row) bool { return strings.Contains(r.Label+r.Text, "has lock") }
+		return card.State == "has lock" || slices.ContainsFunc(card.Rows, showsLock)
 	case recap.Unprotected:
 		return a.w.Facts().Count("chosen") > 0 && slices.ContainsFunc(a.line, func(p *timeline.Point) bool { return p.Choice.Kind == "disk" })
 	case recap.Uninformed:

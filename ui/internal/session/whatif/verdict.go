@@ -215,12 +215,15 @@ func (p *runPair) findCited(st recap.Statement) *requestResults {
 	return p.firstRequest(func(r requestResults) bool { return r.isAmong(listCitedAttempts(st)) })
 }
 
-// listCitedAttempts returns the attempts that a statement is about. A wrong answer is that of the last, which has a row of its
-// own if the user has typed it.
+// listCitedAttempts returns the attempts that a statement is about. Each has a row of its own if the user has typed it. A wrong
+// answer is that of the last, and a failure that of the last or of one that got no result.
 func listCitedAttempts(st recap.Statement) recap.Request {
 	attempts := st.Findings[0].Request
-	if st.Kind() <= recap.StaleRead && attempts != nil {
+	switch {
+	case st.Kind() <= recap.StaleRead && attempts != nil:
 		return attempts[len(attempts)-1:]
+	case st.Kind() == recap.Failed:
+		return slices.DeleteFunc(slices.Clone(attempts), func(op *engine.Op) bool { return op != attempts.Last() && op.Outcome != engine.Unknown })
 	}
 	return attempts
 }
