@@ -92,7 +92,10 @@ func (f *frame) checkVersions() {
 			continue
 		}
 		f.checkEach("vector", line, `(VALUE) +\[([A-F:\d* ]+)\]`, func(m []string) bool {
-			return f.countersIn(m[2]) == f.vectorIn(f.recordOf(m[1]))
+			isSentWithIt := func(put message) bool {
+				return slices.Equal(valuesIn(put.Text), m[1:2]) && f.countersIn(m[2]) == f.vectorIn(put.Text)
+			}
+			return f.countersIn(m[2]) == f.vectorIn(f.recordOf(m[1])) || slices.ContainsFunc(f.sent.of(f.requestOf(m[1]).ID, "put"), isSentWithIt)
 		})
 		f.checkEach("timestamp", line, `(VALUE) +t=(\d+)\s`, func(m []string) bool {
 			return strings.Contains(f.recordOf(m[1]), ":"+m[2]+" ")
@@ -174,8 +177,8 @@ func (t *truth) contentOf(reply message) string {
 
 func (f *frame) checkStoredValues(name, text string) {
 	const version = ` +(?:\[|t=)`
-	key := "" // of the rows that follow
-	for _, m := range matchAll(text, `(KEY):( +–)?|(VALUE)`+version) {
+	key := "" // of the rows that follow; a note beside them may name another
+	for _, m := range matchAll(remove(text, `KEY: (hint for|\d+ siblings)`), `(KEY):( +–)?|(VALUE)`+version) {
 		key = cmp.Or(m[1], key)
 		if value := m[3]; value != "" {
 			f.check("card value", f.holds(name, value) && (key == "" || key == f.requestOf(value).Args[0]), value, text)
