@@ -270,7 +270,9 @@ func IsDeletion(e script.Entry, kind script.EntryKind) bool {
 }
 
 // IsAppliedTrim reports whether e is the blank line that ApplyEdits leaves in place of an edit of the trim.
-func IsAppliedTrim(e script.Entry) bool { return e.Kind == script.Blank && trimEdit.MatchString(e.Text) }
+func IsAppliedTrim(e script.Entry) bool {
+	return e.Kind == script.Blank && trimEdit.MatchString(e.Text)
+}
 
 // ParseTrimEdit returns the values in the text of a valid edit of the trim.
 func ParseTrimEdit(text string) (begin, end int, point string) {
