@@ -112,8 +112,8 @@ func TestThemesHaveContrast(t *testing.T) {
 			if c := contrastRatio(theme.colours[s], theme.Background()); c < 4.5 {
 				t.Errorf("%s: %s has a contrast of %.1f:1, want at least 4.5:1", name, roleNames[s-1], c)
 			}
-			if c := contrastRatio(theme.colours[s], theme.shade); c < 3.85 {
-				t.Errorf("%s: shaded %s has a contrast of %.1f:1, want at least 3.9:1", name, roleNames[s-1], c)
+			if c := contrastRatio(theme.Foreground(s.Shade()), theme.shade); c < 4.5 {
+				t.Errorf("%s: shaded %s has a contrast of %.1f:1, want at least 4.5:1", name, roleNames[s-1], c)
 			}
 		}
 	}
@@ -223,8 +223,8 @@ func TestFaintLinesAreVisibleAndQuiet(t *testing.T) {
 func TestShadeKeepsTextReadableAndYieldsToFewColours(t *testing.T) {
 	for _, theme := range []*Theme{Dark(), Light(), HighContrast(), HighContrastLight()} {
 		for _, s := range []Style{Plain, Muted, Danger, Good, Hue0, Hue1, Hue2, Hue3, Hue4} {
-			if ratio := contrastRatio(theme.Foreground(s), theme.StyleBackground(s.Shade())); ratio < 3.9 {
-				t.Errorf("role %d on its shade has a contrast of %.1f, want at least 3.9", s, ratio)
+			if ratio := contrastRatio(theme.Foreground(s.Shade()), theme.StyleBackground(s.Shade())); ratio < 4.5 {
+				t.Errorf("role %d on its shade has a contrast of %.1f, want at least 4.5", s, ratio)
 			}
 		}
 		if theme.SGR(Hue0.Shade()) == theme.SGR(Hue0) {

@@ -31,12 +31,29 @@ func (t *Theme) resolve(s Style) Style {
 func (t *Theme) inkOf(s Style) color.Color {
 	const black, white = ansi.IndexedColor(16), ansi.IndexedColor(231)
 	switch {
-	case !s.isTint():
-		return t.colours[s.Role()]
-	case t.light:
+	case s.isTint() && t.light:
 		return black
+	case s.isTint():
+		return white
+	case s.IsShaded() && t.shade != nil && t.colours[s.Role()] != nil:
+		return strengthenInk(t.colours[s.Role()], t.light)
 	}
-	return white
+	return t.colours[s.Role()]
+}
+
+// strengthenInk returns ink, or a slightly stronger colour if it lacks a contrast of 4.5:1 with a theme's shade.
+func strengthenInk(ink color.Color, isLight bool) color.Color {
+	const brightestOnLight, darkestOnDark = 0.15, 0.27
+	c := color.RGBAModel.Convert(ink).(color.RGBA)
+	_, _, luminance := analyse(c)
+
+	switch {
+	case isLight && luminance > brightestOnLight:
+		return color.RGBA{c.R - c.R/10, c.G - c.G/10, c.B - c.B/10, c.A}
+	case !isLight && luminance < darkestOnDark:
+		return color.RGBA{c.R + (0xff-c.R)/10, c.G + (0xff-c.G)/10, c.B + (0xff-c.B)/10, c.A}
+	}
+	return ink
 }
 
 // paperOf returns the colour behind the text in a resolved style, or nil for the terminal's own.
