@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"synod/engine"
 	"synod/internal/prose"
 )
 
@@ -46,6 +47,15 @@ func FormatSteps(n int) string { return prose.Count(n, "step", "steps") }
 
 // FormatCount formats a number with thousands separators: "31,204".
 func FormatCount(n int) string { return prose.Number(n) }
+
+// FormatProgress returns "2 of 3" on the way to a quorum, and "4 (3 needed)" beyond it.
+func FormatProgress(c engine.Count) string {
+	have, need := strconv.Itoa(max(0, c.Have)), strconv.Itoa(c.Need)
+	if c.Have > c.Need {
+		return have + " (" + need + " needed)"
+	}
+	return have + " of " + need
+}
 
 // FormatTimes returns "once", "twice", "3 times" and so on.
 func FormatTimes(n int) string {

@@ -368,3 +368,12 @@ func TestProgramsAreDrawnWithoutMessageIDs(t *testing.T) {
 	wantText(t, screen, "broadcast(7)", "holds  [7]", "broadcast_ok", "message:7")
 	wantNoText(t, screen, "re1", "clock")
 }
+
+func TestCountBeyondItsQuorumIsNoFraction(t *testing.T) {
+	choices := []string{"fire C1 open"}
+	for _, acceptor := range []string{"A1", "A2", "A3"} {
+		choices = append(choices, "deliver C1>"+acceptor, "deliver "+acceptor+">C1")
+	}
+	r := play(t, "protocol: fast-paxos\nparams: {acceptors: 3, wait: true}", choices...)
+	wantText(t, r.screen(r.view()), "3 (2 needed)")
+}
