@@ -120,3 +120,33 @@ func TestProjectorDoesNotAnswerTheQuestionThatComesNext(t *testing.T) {
 		}
 	}
 }
+
+func TestProjectorTellsOfABlockageOnlyIfNoQuestionFollows(t *testing.T) {
+	const crashes = "synod: 1\nprotocol: paxos\n---\ncrash A1\ncrash A2\ncall P1 propose pear\n"
+	for ending, isTold := range map[string]bool{"? Can pear be chosen?\n+ No\n- Yes\n": false, "> Nothing can be chosen.\n": true} {
+		p := present(t, 80, 24, entryOf(t, "mine", crashes+ending)).press("right", "right").expectAtStep(2)
+		if text := presenterText(p.screenText()); strings.Contains(text, "quorum") != isTold {
+			t.Errorf("before %q: got %q, want the lost quorum told = %t", ending, text, isTold)
+		}
+	}
+}
+
+func TestQuestionPrecedesTheRepliesThatAnswerIt(t *testing.T) {
+	for _, c := range []struct{ scenario, question string }{
+		{"reaped-by-all", "What will c2 get?"},
+		{"etcd-wait-is-over", "the wait is over?"},
+	} {
+		p := present(t, 80, 24, builtInEntry(t, c.scenario))
+		for presses := 0; !strings.Contains(presenterText(p.screenText()), c.question); presses++ {
+			if presses > 60 {
+				t.Fatalf("%s: got no question %q", c.scenario, c.question)
+			}
+			p.press("pgdown")
+		}
+		for _, m := range p.session().Timeline.Cursor().State().Flight() {
+			if m.To == "c2" {
+				t.Errorf("%s: got %s to c2 in flight, want none before the question is answered", c.scenario, m.Kind)
+			}
+		}
+	}
+}

@@ -146,6 +146,9 @@ func (v *View) visibleStepText(p *timeline.Point) stepText {
 		t.Why, t.Rest = "", ""
 		t.Lead = t.Did
 	}
+	if p == v.Point && v.LeadsToQuestion {
+		t.blocked = nil
+	}
 	t.blocked, t.consequence = v.filterCure(p, t.blocked), v.filterCure(p, t.consequence)
 	return t
 }

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -45,5 +47,26 @@ func TestEveryScenariosEditionIsListed(t *testing.T) {
 		if err := os.WriteFile("editions.txt", []byte(text), 0o644); err != nil {
 			t.Fatal(err)
 		}
+	}
+}
+
+func TestEditionOfEveryStoredRecordingIsListed(t *testing.T) {
+	files, _ := filepath.Glob("../../../../presets/testdata/recordings/*/*.synod")
+	origin := regexp.MustCompile(`(?m)^from: "?(\S+) ([0-9a-f]{16})`)
+	checked := 0
+	for _, file := range files {
+		text, _ := os.ReadFile(file)
+		m := origin.FindStringSubmatch(string(text))
+		if m == nil || !strings.Contains(editions, "\n"+m[1]+" ") { // a lesson, or a guided scenario
+			continue
+		}
+
+		checked++
+		if _, isListed := findEdition(m[1], m[2]); !isListed {
+			t.Errorf("%s: the edition %s of %s is not listed", file, m[2], m[1])
+		}
+	}
+	if checked == 0 {
+		t.Error("got no recording of a scenario")
 	}
 }
