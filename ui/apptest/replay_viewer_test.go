@@ -19,6 +19,7 @@ import (
 	"synod/ui/internal/feature/export"
 	"synod/ui/internal/session"
 	"synod/ui/internal/session/document"
+	"synod/ui/internal/storage/recfile"
 	"synod/ui/internal/storage/userdata"
 	"synod/ui/tui"
 )
@@ -580,6 +581,25 @@ func TestLookingAtTheRecordingOfAScenarioLeavesNoCopy(t *testing.T) {
 	if files := start(t, 80, 24, Options{Open: recording}).press("right", "G", "g").quitAndCountFiles(); files != 0 {
 		t.Errorf("looking has left %d files, want none", files)
 	}
+}
+
+func TestSteppingThroughALinkLeavesNoRecording(t *testing.T) {
+	useTempDataFolder(t)
+	linked := parseRecording(t, "synod: 1\nprotocol: paxos\n---\ncall P1 propose pear\ndeliver all prepare\n")
+	recfile.ResolveLink(linked)
+
+	p := start(t, 80, 24, Options{Open: linked}).press("right", "right").expectAtStep(2)
+	if path := p.session().Journal.Path(); path != "" {
+		t.Errorf("looking has made the recording %s, want none", path)
+	}
+	if p.press("x", "1").session().Journal.Path() == "" {
+		t.Error("a crash has made no recording")
+	}
+}
+
+func TestEndKeyStaysOnThePickedEnding(t *testing.T) {
+	p := view(t, recordSample(t, "paxos", "two endings").text, Options{NoRecord: true})
+	p.press("G", "[", "G").expectAtStep(19).press("G").expectAtStep(19)
 }
 
 func TestLookAtTheEndOfAScenarioLeavesNoRecording(t *testing.T) {

@@ -151,7 +151,7 @@ func (p *program) walkTree(random *rand.Rand, presses int) {
 	tree := p.session().Timeline
 	reached := map[string]bool{}
 	for range tree.Branches() {
-		p.press("]", "left", "G") // g would return to a recording's first ending
+		p.press("]", "G")
 		reached[tree.Cursor().ID()] = true
 	}
 	for _, b := range tree.Branches() {

@@ -66,7 +66,8 @@ func (s *Session) GoToStop(t *rundoc.Tour, i int) action.Result {
 // isOnlyWatching reports whether following the script leaves nothing to record, because the user has that run already.
 func (s *Session) isOnlyWatching() bool {
 	doc := s.History.Doc()
-	return s.Replay || (doc.IsRecording() && !doc.HasTask() && !s.Inputs.IsPresented)
+	isStored := doc.IsRecording() || s.Script.FromLink
+	return s.Replay || (isStored && !doc.HasTask() && !s.Inputs.IsPresented)
 }
 
 // arrive moves the cursor with a method of the history. Where that reveals more of the script, the result reports the first of
