@@ -122,12 +122,14 @@ func (c Contents) reduceHeader(h script.Head, include extras) script.Head {
 }
 
 // withoutFingerprints returns entries without the hashes of their states, which would not compress. A time can only
-// follow a fingerprint, so a timed step gets zeros. The fingerprints in a link are not checked.
+// follow a fingerprint, so a timed step gets zeros. So does a step that selects the latencies of later ones. The fingerprints
+// in a link are not checked.
 func withoutFingerprints(entries []script.Entry) []script.Entry {
+	hasTimes := slices.ContainsFunc(entries, recfile.IsTimed)
 	entries = slices.Clone(entries)
 	for i := range entries {
 		e := &entries[i]
-		e.Print, e.Printed = 0, e.Printed && recfile.IsTimed(*e)
+		e.Print, e.Printed = 0, e.Printed && (recfile.IsTimed(*e) || (hasTimes && recfile.SelectsLatencies(*e)))
 		e.Rest = withoutFingerprints(e.Rest)
 	}
 	return entries

@@ -156,6 +156,9 @@ func WhatIfOf(rest []script.Entry) script.Entry {
 // IsTimed reports whether e is a step that was recorded with its simulated time.
 func IsTimed(e script.Entry) bool { return e.Timing(untimedPoint).Timed() }
 
+// SelectsLatencies reports whether e is the first fault of a run, which selects the random latencies from there on.
+func SelectsLatencies(e script.Entry) bool { return e.Timing(untimedPoint).Keyed != "" }
+
 // untimedPoint has no timing that a step could inherit.
 var untimedPoint = &timeline.Point{}
 
