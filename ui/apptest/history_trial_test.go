@@ -444,10 +444,12 @@ func (h *historyTrial) undo() bool {
 	}
 
 	isOwnDelay := func(e script.Entry) bool { return e.Kind == script.Delay && e.Line == 0 }
+	cancelsRequest := func(e script.Entry) bool { return e.Kind == script.Queue && e.Hides == script.Undone }
+	pending := h.session().Inputs.PendingAt(h.cursor()).Lines
 	delete(h.model.actedAt, pathOf(h.cursor()))
-	if slices.ContainsFunc(h.session().Inputs.PendingAt(h.cursor()).Lines, isOwnDelay) { // the next step follows that action
+	if slices.ContainsFunc(pending, isOwnDelay) { // the next step follows that action
 		h.model.actedAt[pathOf(h.cursor())] = maps.Clone(h.model.fates)
-	} else if cutsLater { // the scheduler may take the same step without the request
+	} else if cutsLater || slices.ContainsFunc(pending, cancelsRequest) { // the scheduler may take the same step without the request
 		h.model.actedAt[pathOf(h.cursor())] = stepFates{}
 	}
 	h.observe()

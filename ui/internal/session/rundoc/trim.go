@@ -48,10 +48,13 @@ func withTrim(h script.Head, t Trim) script.Head {
 	return h
 }
 
-// Trim returns the trim that is in force. A trim rests while its last step is cut, or all its steps are.
+// Trim returns the trim that is in force. A trim rests while its last step is cut. One without an end also rests while all its
+// steps are cut, or a recording has yet to get any: the user may set it in a scenario, and quit.
 func (d *Doc) Trim() Trim {
-	kept, cut := d.countStepsFrom(d.trim.Through)
-	if d.IsCut(d.trim.Through) || (d.trim.End == 0 && kept == 0 && cut > 0) {
+	t := d.trim
+	kept, cut := d.countStepsFrom(t.Through)
+	awaitsSteps := d.IsRecording() && t.Through != nil && t.Through.Step == t.Begin
+	if d.IsCut(t.Through) || (t.End == 0 && kept == 0 && (cut > 0 || awaitsSteps)) {
 		return Trim{}
 	}
 	return d.TrimEvenIfResting()
