@@ -184,6 +184,9 @@ func (h *historyTrial) beginRun(isResumed bool) {
 		return
 	}
 
+	if slices.ContainsFunc(s.Inputs.PendingAt(h.cursor()).Lines, isUsersDelay) { // likewise if the log has it, and not its source
+		h.model.actedAt[pathOf(h.cursor())] = stepFates{}
+	}
 	h.shown.addAll(h.model.fates)
 	if before.trim == h.model.opened.trim { // the file still has it, even if it rests or is lifted
 		h.model.trim, h.model.lifts = before.trim, before.lifts

@@ -160,12 +160,14 @@ func (d *Doc) splitPasses(shows pointSet) (passes [][]*Visit) {
 	return passes
 }
 
-// joinContinuations moves a pass in which a user goes on from the end of an earlier one to that one.
+// joinContinuations moves a pass in which a user goes on from the end of an earlier one to that one. Only the first way on
+// counts, even if the view skips it, so that all views tell the notes in one order.
 func (d *Doc) joinContinuations(passes [][]*Visit) (joined [][]*Visit) {
 	endsPass, hasChild := map[*timeline.Point]int{}, d.newPointSet()
 	for _, pass := range passes {
-		i, continues := endsPass[pass[0].At]
-		if continues && !hasChild[pass[0].point] && len(pass) > 1 && (pass[1].IsOwn || (d.IsRecording() && d.head.Lesson.ID == "")) {
+		i, isAtEnd := endsPass[pass[0].At]
+		continues := isAtEnd && len(pass) > 1 && !hasChild[pass[0].point] && !d.HasOlderSibling(pass[1].At)
+		if continues && (pass[1].IsOwn || (d.IsRecording() && d.head.Lesson.ID == "")) {
 			joined[i] = append(joined[i], pass...)
 		} else {
 			i, joined = len(joined), append(joined, slices.Clip(pass))
