@@ -112,7 +112,8 @@ func (o *outline) current() *visit { return o.visits[len(o.visits)-1] }
 
 // isBareMoveBack reports whether the visit is a "back" with nothing after it.
 func (v *visit) isBareMoveBack() bool {
-	return len(v.entries) == 1 && v.entries[0].Kind == script.Back && v.entries[0].Hides == 0
+	entries := slices.DeleteFunc(slices.Clone(v.entries), IsAppliedTrim)
+	return len(entries) == 1 && entries[0].Kind == script.Back && entries[0].Hides == 0
 }
 
 func (o *outline) moveTo(p *point) {

@@ -166,3 +166,11 @@ func FuzzEdits(f *testing.F) {
 		}
 	})
 }
+
+func TestTrimAfterARewindLeavesNoJump(t *testing.T) {
+	s := resolveText(t, crashA1+crashA2+"back 1\n# edit trim 1 0 a1\n")
+	EndAt(s, "")
+	if got := bodyOf(s); got != crashA1+crashA2 || s.Head.Begin != 1 {
+		t.Errorf("got the start %d and\n%swant 1 and only the two steps", s.Head.Begin, got)
+	}
+}
