@@ -447,12 +447,12 @@ func (h *historyTrial) undo() bool {
 	}
 
 	isOwnDelay := func(e script.Entry) bool { return e.Kind == script.Delay && e.Line == 0 }
-	cancelsRequest := func(e script.Entry) bool { return e.Kind == script.Queue && e.Hides == script.Undone }
+	leadsToRedo := func(e script.Entry) bool { return e.Kind == script.Delay || (e.Kind == script.Queue && e.Hides == script.Undone) }
 	pending := h.session().Inputs.PendingAt(h.cursor()).Lines
 	delete(h.model.actedAt, pathOf(h.cursor()))
 	if slices.ContainsFunc(pending, isOwnDelay) { // the next step follows that action
 		h.model.actedAt[pathOf(h.cursor())] = maps.Clone(h.model.fates)
-	} else if cutsLater || slices.ContainsFunc(pending, cancelsRequest) { // the scheduler may take the same step without the request
+	} else if cutsLater || slices.ContainsFunc(pending, leadsToRedo) { // with the inputs that remain, an undone step may come again
 		h.model.actedAt[pathOf(h.cursor())] = stepFates{}
 	}
 	h.observe()

@@ -1,7 +1,6 @@
 package session
 
 import (
-	"cmp"
 	"slices"
 
 	"synod/engine/script"
@@ -145,8 +144,13 @@ func (r *retaker) repeatTrim() {
 	start, doc := r.Timeline.Start(), r.History.Doc()
 	trim, old := rundoc.Open(r.recording, start.State()).TrimEvenIfResting(), doc.TrimEvenIfResting()
 	if trim.Through != nil {
-		through := cmp.Or(recfile.PointLike(start, trim.Through), r.Timeline.Cursor())
-		trim = rundoc.NewTrim(trim.Begin, trim.End, doc.LineThrough(through))
+		trim.Through = recfile.PointLike(start, trim.Through)
+	}
+
+	if trim.Through == nil { // it is deleted, or its branch is removed
+		trim = rundoc.Trim{}
+	} else {
+		trim = rundoc.NewTrim(trim.Begin, trim.End, doc.LineThrough(trim.Through))
 		old = old.Within(r.names.Has) // a recording has only as much of it as it has reached
 	}
 	if trim != old {
