@@ -152,7 +152,7 @@ func (p *Player) Next() (Event, bool) {
 		p.remaining--
 	}
 	ev.Err = p.playEntry(e, &ev)
-	if ev.Err != nil && p.script.FromLink && !p.corrected && !p.script.Changed() {
+	if ev.Err != nil && p.script.LacksEncoding && !p.corrected && !p.script.Changed() {
 		p.retryAsOutdated(e, &ev)
 	}
 	p.at = p.timeline.Cursor()

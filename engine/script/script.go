@@ -16,9 +16,11 @@ type Script struct {
 	BuiltIn bool
 	// GoOn makes a player continue, with a notice, where the simulator diverges from the file.
 	GoOn bool
-	// FromLink means that the script comes from a link that does not state its encoding. If an entry fails after a step
-	// that applied a corrected rule, a player continues with a notice.
+	// FromLink means that the script is the run in a link.
 	FromLink bool
+	// LacksEncoding means that this link does not state its encoding. If an entry fails after a step that applied a
+	// corrected rule, a player continues with a notice.
+	LacksEncoding bool
 	// Notice is a remark on how the whole file is read, or ""; see Player.Notice.
 	Notice string
 	// overrides lists the overrides of the file's configuration, or is ""; see Under.

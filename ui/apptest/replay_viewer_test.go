@@ -19,7 +19,7 @@ import (
 	"synod/ui/internal/feature/export"
 	"synod/ui/internal/session"
 	"synod/ui/internal/session/document"
-	"synod/ui/internal/storage/recfile"
+	"synod/ui/internal/storage/link"
 	"synod/ui/internal/storage/userdata"
 	"synod/ui/tui"
 )
@@ -585,8 +585,11 @@ func TestLookingAtTheRecordingOfAScenarioLeavesNoCopy(t *testing.T) {
 
 func TestSteppingThroughALinkLeavesNoRecording(t *testing.T) {
 	useTempDataFolder(t)
-	linked := parseRecording(t, "synod: 1\nprotocol: paxos\n---\ncall P1 propose pear\ndeliver all prepare\n")
-	recfile.ResolveLink(linked)
+	fragment, _ := link.Of(parseRecording(t, recordSample(t, "paxos", "whole").text))
+	linked, err := link.Read(fragment)
+	if err != nil {
+		t.Fatal(err)
+	}
 
 	p := start(t, 80, 24, Options{Open: linked}).press("right", "right").expectAtStep(2)
 	if path := p.session().Journal.Path(); path != "" {

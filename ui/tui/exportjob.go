@@ -184,7 +184,7 @@ func (j *exportJob) prepareOutput() (estimate int64, err error) {
 // checkSource returns the notice of a file from another release, or an error if the snapshot lacks some of its steps.
 func (j *exportJob) checkSource() (notice string, err error) {
 	encoding := j.source.Head.Encoding
-	if !j.source.FromLink && (encoding == 0 || encoding == variant.EncodingVersion) {
+	if !j.source.LacksEncoding && (encoding == 0 || encoding == variant.EncodingVersion) {
 		return j.source.Notice, nil
 	}
 

@@ -92,7 +92,7 @@ func (d *Doc) findAuthor(e *script.Entry, at *timeline.Point, scheduler *sim.Sim
 
 	// Asking the scheduler is costly, and only a drop or a timeout can be either's.
 	isAmbiguous := e.Choice.Verb == engine.DropMsg || e.Choice.Verb == engine.FireTimer
-	if !isAmbiguous || (d.head.Encoding >= firstEncodingWithAuthors && !d.source.FromLink) {
+	if !isAmbiguous || (d.head.Encoding >= firstEncodingWithAuthors && !d.source.LacksEncoding) {
 		return 0
 	}
 

@@ -134,7 +134,7 @@ func TestLinkWithAnImpossibleStepFailsUnlessARuleWasCorrected(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.FromLink = true
+	s.FromLink, s.LacksEncoding = true, true
 	if _, err := playForNotices(s); err == nil {
 		t.Error("got no error, want one for step 2")
 	}

@@ -14,7 +14,7 @@ const UnknownOrigin = "?"
 
 // ResolveLink is Resolve for the script of a link.
 func ResolveLink(s *script.Script) {
-	s.FromLink = s.Head.Encoding == 0
+	s.FromLink, s.LacksEncoding = true, s.Head.Encoding == 0
 	ApplyEdits(s)
 	s.ChooseEditionOfLink(presets.Protocols())
 }
