@@ -220,19 +220,49 @@ func (r *Replay) shouldFollowLeader(client, server engine.NodeID, original *Fork
 		return true
 	}
 
+	// A client stays with the leader that has last served it, even if that one has been deposed. In the replay, that is another.
+	if last, own := original.findLastOp(client), r.findLastOp(client); last != nil && own != nil && last.Outcome == engine.OK {
+		_, lastServer := engine.SplitVia(last.Args)
+		_, ownServer := engine.SplitVia(own.Args)
+		return lastServer == server && ownServer != "" && isLeader(r.World(), ownServer)
+	}
+
 	// After a failed request, a client tries other servers in search of the leader. If the request has failed
 	// only in the original, the replay's client has no reason to search, and calls the leader directly.
 	return original.hasFailed(client) && !r.hasFailed(client)
 }
 
+// IsMeantForLeader reports whether the call in a run's last step shows that it is meant for the leader: it goes there, or it
+// repeats a request that has failed. A user may send any other to a follower on purpose.
+func IsMeantForLeader(run *Fork) bool {
+	call := run.Point.Choice
+	bare, server := call.SplitVia()
+	if isLeader(run.World(), server) {
+		return true
+	}
+	if !run.hasFailed(call.From) {
+		return false
+	}
+
+	last := run.findLastOp(call.From)
+	args, _ := engine.SplitVia(last.Args)
+	return last.Name == bare.Kind && slices.Equal(args, bare.Args())
+}
+
 // hasFailed reports whether a client's last finished request did not succeed.
 func (f *Fork) hasFailed(client engine.NodeID) bool {
+	op := f.findLastOp(client)
+	return op != nil && op.Outcome != engine.OK
+}
+
+// findLastOp returns a client's last finished request, or nil.
+func (f *Fork) findLastOp(client engine.NodeID) *engine.Op {
 	for op := range f.World().History().Recent() {
 		if op.Client == client && op.Outcome != engine.Pending {
-			return op.Outcome != engine.OK
+			return op
 		}
 	}
-	return false
+	return nil
 }
 
 // CanArrive reports whether the receiver of a message is up and its link is not cut.

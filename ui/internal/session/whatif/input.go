@@ -269,6 +269,9 @@ func (s *side) repeatStep(in *input) bool {
 
 	// This side may have another leader. RedirectCall reads both the call and the old leader from the user's run.
 	call := s.RedirectCall(in.userRunAfter)
+	if !in.isAutomatic && !sim.IsMeantForLeader(in.userRunAfter) {
+		call = in.choice
+	}
 
 	// A fault that this side lacks may have provoked an automatic call, or its detour through another server.
 	isPossible, namesServer := true, true

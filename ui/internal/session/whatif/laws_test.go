@@ -144,6 +144,35 @@ func TestFurtherFailedAttemptIsAFinding(t *testing.T) {
 	}
 }
 
+func TestCallToADeposedLeaderDoesNotFailWithoutTheFaults(t *testing.T) {
+	tr, s := playTrial(t, "raft", automatic, 61001) // c1 stays with S4, which has never led without the faults
+	c := s.Inquiry.CompareWithoutFaults()
+	if ghosts := judge(t, tr, c)[noGhosts]; ghosts != "" {
+		t.Errorf("got %q, whose side without the faults has %s", c.Headline, ghosts)
+	}
+}
+
+func TestNewRequestToAFollowerFailsOnBothSides(t *testing.T) {
+	s := play(t, "raft", 1)
+	s.Sim.Clients = false
+	do(t, s, "15s")
+	leader := leaderIn(worldOf(s))
+	follower := listVoters(worldOf(s))[0]
+	if follower == leader {
+		follower = listVoters(worldOf(s))[1]
+	}
+	do(t, s, fmt.Sprintf("crash %[1]s; call c1 append fig via %[1]s; 30s", leader))
+	if follower == leaderIn(worldOf(s)) {
+		t.Fatalf("%s leads now, want a seed with which it does not", follower)
+	}
+	do(t, s, fmt.Sprintf("call c1 append tea via %s; 10s", follower))
+
+	c := s.Inquiry.CompareWithoutFaults()
+	if strings.Contains(c.Headline, "other request") || strings.Contains(c.Headline, "tea") {
+		t.Errorf("got %q, want the crash blamed only for fig", c.Headline)
+	}
+}
+
 // Random trials seldom meet a handoff that is still under way.
 func TestFaultIsEnoughOnlyIfItIsForAUserWhoWaitsForQuiet(t *testing.T) {
 	call := func(client engine.NodeID, name, args string) move {
