@@ -15,7 +15,15 @@ func Field(f engine.Field) string {
 	if f.Durable {
 		mark = "■ "
 	}
-	return mark + DashIfEmpty(f.Text)
+	return mark + FormatValue(f)
+}
+
+// FormatValue returns the text of a field, or a dash if it has none.
+func FormatValue(f engine.Field) string {
+	if f.Count.Need > 0 && f.Count.Have > f.Count.Need {
+		return FormatProgress(f.Count)
+	}
+	return DashIfEmpty(f.Text)
 }
 
 const emptyMark = "–"

@@ -375,5 +375,9 @@ func TestCountBeyondItsQuorumIsNoFraction(t *testing.T) {
 		choices = append(choices, "deliver C1>"+acceptor, "deliver "+acceptor+">C1")
 	}
 	r := play(t, "protocol: fast-paxos\nparams: {acceptors: 3, wait: true}", choices...)
-	wantText(t, r.screen(r.view()), "3 (2 needed)")
+	v := r.view()
+	wantText(t, r.screen(v), "3 (2 needed)")
+
+	v.ASCII = true
+	wantText(t, r.screen(v), "promises 3 ")
 }

@@ -94,11 +94,8 @@ const maxDots = 5
 // formatField returns a field's text, or dots such as "●○" for a small count.
 func formatField(f engine.Field) string {
 	have, need := f.Count.Have, f.Count.Need
-	switch {
-	case need > 0 && have > need:
-		return narrate.FormatProgress(f.Count)
-	case have < 0 || need < 1 || need > maxDots:
-		return narrate.DashIfEmpty(f.Text)
+	if have < 0 || need < 1 || need > maxDots || have > need {
+		return narrate.FormatValue(f)
 	}
 	return strings.Repeat("●", have) + strings.Repeat("○", need-have)
 }

@@ -38,8 +38,8 @@ func describeNode(w *engine.World, id engine.NodeID) string {
 
 	p := w.Protocol()
 	for _, f := range p.Shown(w.Node(id).Fields()) {
-		text, where := narrate.DashIfEmpty(f.Text), "in memory"
-		if text != f.Text {
+		text, where := narrate.FormatValue(f), "in memory"
+		if narrate.DashIfEmpty(f.Text) != f.Text {
 			text = "nothing"
 		}
 		if f.Durable {
