@@ -230,6 +230,9 @@ func (c *cluster) summarize(w *engine.World) []engine.Status {
 	if sys := w.System(); sys.HostOf(c.acceptors[0]) == sys.HostOf(c.servers[0]) {
 		plural = "servers"
 	}
+	if len(voters) < len(c.acceptors) {
+		plural = "voters"
+	}
 	blocked := card.NoQuorum(w, voters, sets.Majority(len(voters)), plural, c.servers[:min(c.candidates, len(c.servers))]...)
 	return append(blocked, card.SlotsStatus(w)...)
 }

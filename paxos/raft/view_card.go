@@ -245,7 +245,12 @@ func (c *cluster) summarize(w *engine.World) []engine.Status {
 		committed = max(committed, w.Node(id).(server).commitIndex)
 	}
 	voters := members.Group(c.servers.List(c.newestServer(w).config))
-	blocked := card.NoQuorum(w, voters, sets.Majority(len(voters)), "servers")
+	plural := "servers"
+	if len(voters) < len(c.servers) {
+		plural = "voters"
+	}
+
+	blocked := card.NoQuorum(w, voters, sets.Majority(len(voters)), plural)
 	return append(blocked, card.CountStatus(card.ExtendPrefix(w, factCommitted, committed), "committed")...)
 }
 

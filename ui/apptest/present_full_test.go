@@ -125,8 +125,8 @@ func TestProjectorTellsOfABlockageOnlyIfNoQuestionFollows(t *testing.T) {
 	const crashes = "synod: 1\nprotocol: paxos\n---\ncrash A1\ncrash A2\ncall P1 propose pear\n"
 	for ending, isTold := range map[string]bool{"? Can pear be chosen?\n+ No\n- Yes\n": false, "> Nothing can be chosen.\n": true} {
 		p := present(t, 80, 24, entryOf(t, "mine", crashes+ending)).press("right", "right").expectAtStep(2)
-		if text := presenterText(p.screenText()); strings.Contains(text, "quorum") != isTold {
-			t.Errorf("before %q: got %q, want the lost quorum told = %t", ending, text, isTold)
+		if text := p.screenText(); strings.Contains(text, "no quorum") != isTold || strings.Contains(text, "blocked") != isTold {
+			t.Errorf("before %q: got\n%s\nwant the lost quorum told = %t", ending, text, isTold)
 		}
 	}
 }
@@ -149,4 +149,8 @@ func TestQuestionPrecedesTheRepliesThatAnswerIt(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestStatusCountsVotersIfOtherServersAreUp(t *testing.T) {
+	openPreset(t, 120, 35, "old-voters-gone").press("right", "right", "right").expect("1 of 3 voters up")
 }

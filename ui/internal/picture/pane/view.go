@@ -49,7 +49,7 @@ type View struct {
 
 	Covered           Cover            // the parts hidden by the presenter
 	HidesOutcome      bool             // hide the step's outcome, which might answer the open question
-	LeadsToQuestion   bool             // the script is about to ask, so the caption tells of no blockage
+	LeadsToQuestion   bool             // the script is about to ask, so no blockage is told
 	AsksLater         bool             // a question is deferred, so reasons and previews are hidden
 	IsQuestionSkipped bool             // the open question was skipped, to show the step's outcome
 	Titles            []string         // the chapters that begin with this step
