@@ -447,7 +447,9 @@ func (h *historyTrial) undo() bool {
 	}
 
 	isOwnDelay := func(e script.Entry) bool { return e.Kind == script.Delay && e.Line == 0 }
-	leadsToRedo := func(e script.Entry) bool { return e.Kind == script.Delay || (e.Kind == script.Queue && e.Hides == script.Undone) }
+	leadsToRedo := func(e script.Entry) bool {
+		return e.Kind == script.Delay || (e.Kind == script.Queue && e.Hides == script.Undone)
+	}
 	pending := h.session().Inputs.PendingAt(h.cursor()).Lines
 	delete(h.model.actedAt, pathOf(h.cursor()))
 	if slices.ContainsFunc(pending, isOwnDelay) { // the next step follows that action

@@ -10,14 +10,10 @@ import (
 )
 
 // usePlayNames makes a user's script label its nodes as synod play does, for example A, B and C instead of their
-// IDs. If the script's narration mentions an ID, the IDs stay, so that text and picture agree. Built-in scenarios
-// and recordings are never changed. s may be nil.
+// IDs. If the script's narration mentions an ID, the IDs stay, so that text and picture agree. A recording is labelled
+// like its script, so built-in scenarios and their recordings are never changed. s may be nil.
 func usePlayNames(s *script.Script) {
-	if s == nil || s.BuiltIn {
-		return
-	}
-	isRecording := s.Head.Encoding > 0
-	if isRecording {
+	if s == nil || s.BuiltIn || s.Head.From != "" {
 		return
 	}
 	protocol := presets.Protocols().Find(s.Head.Protocol)

@@ -48,13 +48,10 @@ func withTrim(h script.Head, t Trim) script.Head {
 	return h
 }
 
-// Trim returns the trim that is in force. A trim rests while its last step is cut. One without an end also rests while all its
-// steps are cut, or a recording has yet to get any: the user may set it in a scenario, and quit.
+// Trim returns the trim that is in force. A trim rests while its last step is cut, or all its steps are.
 func (d *Doc) Trim() Trim {
-	t := d.trim
-	kept, cut := d.countStepsFrom(t.Through)
-	awaitsSteps := d.IsRecording() && t.Through != nil && t.Through.Step == t.Begin
-	if d.IsCut(t.Through) || (t.End == 0 && kept == 0 && (cut > 0 || awaitsSteps)) {
+	kept, cut := d.countStepsFrom(d.trim.Through)
+	if d.IsCut(d.trim.Through) || (d.trim.End == 0 && kept == 0 && cut > 0) {
 		return Trim{}
 	}
 	return d.TrimEvenIfResting()
@@ -101,7 +98,7 @@ func (d *Doc) shownTrim() Trim {
 func (d *Doc) CheckTrim() error {
 	t := d.shownTrim()
 	kept, _ := d.countStepsFrom(t.Through)
-	if t.Through == nil || t.Through.Step > t.Begin || (t.End == 0 && kept > 0) {
+	if t.Through == nil || t.Through.Step > t.Begin || (t.End == 0 && kept > 0) || (d.IsRecording() && t.Through.Step == t.Begin) {
 		return nil
 	}
 	return fmt.Errorf("the trim is empty: it starts after step %d, and the run ends at step %d; set an earlier start", t.Begin, t.Through.Step)

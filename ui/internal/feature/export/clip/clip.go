@@ -165,12 +165,21 @@ func (c *Clip) content(isStill bool) (has Content) {
 	return has
 }
 
+// hasAsides reports whether the clip has a what-if that a lecture skips.
+func (c *Clip) hasAsides() bool {
+	count := func(view rundoc.View) int { return len(c.Run.Doc.Tour(view).Stops) }
+	return c.content(false)&Branches != 0 && count(rundoc.View{Untrimmed: true, SkipAsides: true}) < count(rundoc.View{Untrimmed: true})
+}
+
 // Omitted says what an export of the clip in a format leaves out, or returns "". A picture of one
 // named step leaves out nothing, and nobody expects timing of a picture or a text.
 func (c *Clip) Omitted(fm *Format) string {
 	var parts []string
 	if lost := c.content(fm.Still) &^ (fm.Holds | Timing); lost != 0 && !c.Stretch.One {
 		parts = append(parts, fm.Name+" leaves out "+lost.String()+"; gif and html do not")
+	}
+	if fm.SkipsAsides && c.hasAsides() {
+		parts = append(parts, fm.Name+" leaves out a what-if that has no note; html does not")
 	}
 	if c.cutEndings != "" {
 		parts = append(parts, c.cutEndings)

@@ -28,6 +28,7 @@ type Format struct {
 	FullStates  bool    // writes the whole state at each step
 	AllBranches bool    // also writes the undone and removed ones, as synod run does
 	AnyEnding   bool    // lists the steps of a range on any ending, not only on the last
+	SkipsAsides bool    // leaves out the what-ifs that a lecture skips
 	Holds       Content // what it keeps of a run, besides the steps
 	Cards       bool    // shows the cards of the site, unless a look of the screen is asked for
 	MaxLength   int     // the most characters that its consumer accepts; 0 means no limit
@@ -47,7 +48,7 @@ type RunOptions struct{ ASCII, Messages bool }
 
 // Formats lists the formats in the order of the help text.
 var Formats = []Format{
-	{Name: "md", Holds: Everything &^ Timing, AnyEnding: true,
+	{Name: "md", Holds: Everything &^ Timing, AnyEnding: true, SkipsAsides: true,
 		WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, o RunOptions) error {
 			return export.Page{Run: r, From: s.From, To: s.To, ASCII: o.ASCII}.Markdown(out)
 		}},
