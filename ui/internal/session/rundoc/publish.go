@@ -164,6 +164,9 @@ func (w *tourWriter) writeStop(i int, stop Stop) {
 // writeStepTo writes the step to p, with all that the Doc says of it.
 func (w *tourWriter) writeStepTo(p *timeline.Point) {
 	step := w.tour.Doc.stepTo(p)
+	if !w.tour.Doc.IsWhatIf(p) { // repeating a step in a what-if makes no aside of it
+		step.Inputs = recfile.WithoutKind(step.Inputs, script.WhatIf)
+	}
 	if w.Has(p) { // the step keeps its what-if, and the authors of its delays
 		step.Inputs = recfile.WithoutKind(step.Inputs, script.WhatIf)
 		for i := range step.Inputs {
