@@ -305,20 +305,7 @@ func (m *historyModel) trimInForce() pathTrim {
 	return m.trim
 }
 
-func (m *historyModel) isTrimResting() bool {
-	return m.fates[m.trim.through] == cutStep || (m.trim != (pathTrim{}) && m.trim.end == 0 && m.isAllCutAfter(m.trim.through))
-}
-
-// isAllCutAfter reports whether some steps follow one, and the user has undone or removed them all.
-func (m *historyModel) isAllCutAfter(step stepPath) bool {
-	var fates []stepFate
-	for path, fate := range m.fates {
-		if path != step && step.leadsTo(path) {
-			fates = appendIfNew(fates, fate)
-		}
-	}
-	return slices.Equal(fates, []stepFate{cutStep})
-}
+func (m *historyModel) isTrimResting() bool { return m.fates[m.trim.through] == cutStep }
 
 // listNotes returns the notes and questions that are neither deleted nor on a cut step.
 func (m *historyModel) listNotes() []string {

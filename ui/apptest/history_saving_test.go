@@ -62,13 +62,11 @@ func (h *historyTrial) save(asCopy bool) *runContent {
 	return content
 }
 
-// checkTrim does not apply to a file that ends before the trim's step, as the log of a scenario may.
 // checkTrim compares a file's trim with the user's. A log has only the steps so far, and a written script takes no new ones, so
 // either may lack the trim's steps.
 func (h *historyTrial) checkTrim(name string, c *runContent, mayLackSteps bool) {
 	want := h.model.trimInForce()
-	isResting := want.begin > 0 && want.end == 0 && c.trim == pathTrim{} && slices.Contains(c.endings, want.through)
-	if !mayLackSteps || (c.steps[want.through] != "" && !isResting) {
+	if !mayLackSteps || c.steps[want.through] != "" {
 		h.judge(lawTrim, describeIfOther(name, []pathTrim{c.trim}, "the user's", []pathTrim{want}))
 	}
 }

@@ -448,7 +448,8 @@ func (h *historyTrial) undo() bool {
 
 	isOwnDelay := func(e script.Entry) bool { return e.Kind == script.Delay && e.Line == 0 }
 	leadsToRedo := func(e script.Entry) bool {
-		return e.Kind == script.Delay || (e.Kind == script.Queue && e.Hides == script.Undone)
+		isRecordedScript := e.Kind == script.WhatIf && e.Line > 0
+		return isRecordedScript || e.Kind == script.Delay || (e.Kind == script.Queue && e.Hides == script.Undone)
 	}
 	pending := h.session().Inputs.PendingAt(h.cursor()).Lines
 	delete(h.model.actedAt, pathOf(h.cursor()))

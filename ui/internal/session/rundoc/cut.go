@@ -27,19 +27,6 @@ func (d *Doc) PrecedesCut(v *Visit) bool {
 	return v.ID+1 < len(d.visits) && d.visits[v.ID+1].IsStep && d.IsCut(d.visits[v.ID+1].At)
 }
 
-// countStepsFrom returns how many times the run takes a kept step from p, and a cut one.
-func (d *Doc) countStepsFrom(p *timeline.Point) (kept, cut int) {
-	for _, id := range d.visitsTo(p) {
-		switch {
-		case d.PrecedesCut(d.visits[id]):
-			cut++
-		case id+1 < len(d.visits) && d.visits[id+1].IsStep:
-			kept++
-		}
-	}
-	return kept, cut
-}
-
 // CutStatus returns how the step to p is cut, or zero.
 func (d *Doc) CutStatus(p *timeline.Point) script.Hiding { return d.visits[d.cuts[p]].hides() }
 

@@ -199,14 +199,14 @@ func TestFaultBeyondTheTrimLiftsItsEndUntilItIsUndone(t *testing.T) {
 	expectEnd(2)
 }
 
-func TestTrimRestsWhileAllItsStepsAreCut(t *testing.T) {
+func TestTrimHidesWhatPrecedesItWhileAllItsStepsAreCut(t *testing.T) {
 	e := openText(t, recordingHeader+"begin: 1\n---\nyou call P1 propose pear\nyou crash A1\n")
 	fault := e.Doc().last().At
 	e.GoTo(fault)
 
 	e.Undo(fault)
-	if trim, err := e.Doc().Trim(), e.Doc().CheckTrim(); trim != (Trim{}) || err != nil {
-		t.Errorf("after the undo: got the trim %v and the error %v, want neither", trim, err)
+	if stops, err := e.Doc().Tour(View{}).Stops, e.Doc().CheckTrim(); len(stops) != 1 || stops[0].At != fault.Parent || err != nil {
+		t.Errorf("after the undo: got %d stops and the error %v, want only the trim's start", len(stops), err)
 	}
 	crash(t, e, "A2")
 	if trim := e.Doc().Trim(); trim.Begin != 1 {

@@ -48,10 +48,9 @@ func withTrim(h script.Head, t Trim) script.Head {
 	return h
 }
 
-// Trim returns the trim that is in force. A trim rests while its last step is cut, or all its steps are.
+// Trim returns the trim that is in force. A trim rests while its last step is cut, or without an end, its first.
 func (d *Doc) Trim() Trim {
-	kept, cut := d.countStepsFrom(d.trim.Through)
-	if d.IsCut(d.trim.Through) || (d.trim.End == 0 && kept == 0 && cut > 0) {
+	if d.IsCut(d.trim.Through) {
 		return Trim{}
 	}
 	return d.TrimEvenIfResting()
@@ -94,11 +93,10 @@ func (d *Doc) shownTrim() Trim {
 	return t
 }
 
-// CheckTrim returns an error if the trim has no step.
+// CheckTrim returns an error if the run ends before its trim begins.
 func (d *Doc) CheckTrim() error {
 	t := d.shownTrim()
-	kept, _ := d.countStepsFrom(t.Through)
-	if t.Through == nil || t.Through.Step > t.Begin || (t.End == 0 && kept > 0) || (d.IsRecording() && t.Through.Step == t.Begin) {
+	if t.Through == nil || t.Through.Step >= t.Begin {
 		return nil
 	}
 	return fmt.Errorf("the trim is empty: it starts after step %d, and the run ends at step %d; set an earlier start", t.Begin, t.Through.Step)
