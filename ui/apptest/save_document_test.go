@@ -311,3 +311,14 @@ func TestQuittingDuringExportLeavesNoFile(t *testing.T) {
 		t.Errorf("the folder has %v", parts)
 	}
 }
+
+func TestRecordingThatEndsWithANoteAtAnEarlierStepIsSavedInPlace(t *testing.T) {
+	const recording = "synod: 1\nprotocol: paxos\nencoding: 11\n---\nyou call P1 propose pear\nyou crash A1\nback 1\n> Here again.\n"
+	withOwnFile(t, recording, func(p *program) {
+		p.press(`"`).submit("Mine.")
+		p.press("r", "enter")
+		if own := readFile(t, "mine.synod"); !strings.Contains(own, "> Mine.") || !strings.Contains(own, "> Here again.") {
+			t.Errorf("got the file\n%s\nwant both notes in it", own)
+		}
+	})
+}

@@ -11,7 +11,10 @@ import (
 // update gives the file of the run opened the changes that have led to edited.
 func (f *file) update(opened, edited *rundoc.Doc, addition rundoc.Addition) {
 	endMarker := f.cutEndMarker()
-	f.visits = f.visits[:min(addition.Visits, len(f.visits))]
+	if n := len(f.visits); addition.Visits > n { // reading has added a jump to an ending
+		f.addVisit(newBlock(*opened.Visits()[n].Move.Entry))
+	}
+	f.visits = f.visits[:addition.Visits]
 	for i, v := range f.visits {
 		if old, changed := opened.Visits()[i], edited.Visits()[i]; old != changed {
 			v.updateText(old, changed)
