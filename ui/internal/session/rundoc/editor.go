@@ -285,6 +285,9 @@ func (e *Editor) GoToStop(t *Tour, i int) {
 
 	// The line goes on beyond the trim. The pass's last stop tells which line that is.
 	whole, last := e.Tour(view), t.Stops[stop.passEnd]
+	if !whole.Has(last.At) { // the trim begins in a branch that the view skips
+		whole = e.findTour(last.At)
+	}
 	end := whole.Stops[whole.Find(last.Visit)].passEnd
 	if e.isOpen || e.line[len(e.line)-1].ID != whole.Stops[end].ID {
 		e.setLine(whole, end)
