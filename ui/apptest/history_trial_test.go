@@ -356,7 +356,11 @@ func (h *historyTrial) goToEnd() {
 // goHome presses home, unless that would begin a lecture's scene again as a new run.
 func (h *historyTrial) goHome() {
 	if h.lecture == nil || h.m.app.CurrentRun().CanGoHome() {
+		from := h.cursor()
 		h.key("home")
+		if len(h.session().Inputs.PendingAt(from).Delays) == 0 { // it has taken back a delay
+			delete(h.model.actedAt, pathOf(from))
+		}
 	}
 }
 

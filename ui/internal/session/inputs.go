@@ -31,13 +31,20 @@ func (s *Session) inputsAtCursor() []script.Entry {
 	return before.Lines
 }
 
-// addInputs adds inputs of the user at the cursor, and ends the line there: any later steps were taken without them.
-func (s *Session) addInputs(leavesScript bool, added ...script.Entry) {
+// openInputs ends the line at the cursor, since any later steps were taken without the inputs that the user is about to add.
+// It returns those that they build on.
+func (s *Session) openInputs() []script.Entry {
 	s.revealRecording()
-	at, lines := s.Timeline.Cursor(), s.inputsAtCursor()
-	leavesScript = leavesScript || s.Inputs.PendingAt(at).LeavesScript
+	lines := s.inputsAtCursor()
 	s.History.TruncateLine()
 	s.Journal.ensureFile()
+	return lines
+}
+
+// addInputs adds inputs of the user at the cursor.
+func (s *Session) addInputs(leavesScript bool, added ...script.Entry) {
+	at, lines := s.Timeline.Cursor(), s.openInputs()
+	leavesScript = leavesScript || s.Inputs.PendingAt(at).LeavesScript
 
 	for _, e := range added {
 		if e.Hides != 0 {
@@ -118,6 +125,10 @@ func (s *Session) recordStep(p *timeline.Point, author whatif.Author) {
 	}
 	givesUpKey := author == whatif.User && slices.ContainsFunc(p.Children(), leftItsKey)
 	isWrittenAgain := s.History.Doc().Keeps(p) && !p.IsConcealed() && (givesUpKey || s.Inputs.HasStaleQueue(p))
+
+	if author == whatif.Scheduler && s.History.Doc().IsCut(p) { // such as a loss that the user had forestalled with a drop
+		s.Inputs.ForgetAuthor(p)
+	}
 
 	// In the sandbox the user picks every step, so a step there ends a what-if.
 	inputs := s.Inputs.RecordStep(p, author, !s.InSandbox)

@@ -114,9 +114,15 @@ func (s *Session) newWhatIf() (whatIf script.Entry, ok bool) {
 // keepRestOfScript is called just before the user takes the fault, the release or the request c. If c departs from a script, it
 // records the rest of that script. A fault makes it play on as a what-if, and undoing either returns to it.
 func (s *Session) keepRestOfScript(c engine.Choice) {
-	if whatIf, ok := s.newWhatIf(); ok && (c.Verb != engine.CallOp || len(whatIf.Rest) > 0) {
-		s.addInputs(false, whatIf)
+	whatIf, ok := s.newWhatIf()
+	if !ok || (c.Verb == engine.CallOp && len(whatIf.Rest) == 0) {
+		return
 	}
+
+	// The log gets it only with its step. If that repeats one of the file, no what-if begins.
+	at, lines := s.Timeline.Cursor(), s.openInputs()
+	s.abandonInputsAfter(at)
+	s.Inputs.SetInputs(s.Sim, at, recfile.AddInput(lines, whatIf), s.Inputs.PendingAt(at).LeavesScript)
 }
 
 // restOfScript returns the steps and delays with which the script goes on from the cursor, up to the end of that line or of

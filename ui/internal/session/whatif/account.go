@@ -148,6 +148,13 @@ func (a *InputLog) RecordPlayedStep(p *timeline.Point, author Author, isStated b
 	return a.consumePending(p, record, true)
 }
 
+// ForgetAuthor makes the step to p the scheduler's again, after the user has undone it.
+func (a *InputLog) ForgetAuthor(p *timeline.Point) {
+	record := a.steps[p]
+	record.author = Scheduler
+	a.steps[p] = record
+}
+
 // RecordsDelays reports whether a step's timing lists all the given deliveries as delayed.
 func RecordsDelays(timing timeline.Timing, deliveries []engine.Choice) bool {
 	delayed := delay.Set(timing.Delayed)
