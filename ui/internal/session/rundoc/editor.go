@@ -250,6 +250,13 @@ func (e *Editor) setLine(t *Tour, i int) {
 		e.fileEnd = end.Visit
 	}
 
+	// The user's steps follow the file's last visit to their fork in a tour, but they may have been taken at its first.
+	for step, stop := range e.line {
+		if e.isOpen && !e.IsRevealed(stop.Visit) {
+			e.line[step] = t.Stops[t.FindPoint(stop.At)]
+		}
+	}
+
 	// A student can review the steps that a lesson has shown before it went back for the exercise.
 	if e.doc.HasTask() && !end.IsOwn && end.IsJump() && end.At.LeadsTo(end.From) && i == len(t.Stops)-1 {
 		e.line = append(e.line, t.lineTo(i - 1)[len(e.line):]...)
