@@ -19,6 +19,7 @@ import (
 	"synod/ui/internal/feature/lecture/live"
 	"synod/ui/internal/narrate/delay"
 	"synod/ui/internal/session"
+	"synod/ui/internal/session/whatif"
 	"synod/ui/internal/storage/playlist"
 	"synod/ui/tui"
 )
@@ -180,6 +181,9 @@ func (h *historyTrial) beginRun(isResumed bool) {
 	if saved := s.History.Opened().SavedPosition(); slices.ContainsFunc(saved.Pending, isUsersDelay) {
 		h.model.actedAt[pathOf(saved.At)] = stepFates{} // the next step may redo one, but repeats none
 	}
+	if h.m.app.CurrentRun().IsVariant() { // it repeats the user's steps with a rule off
+		h.shown.addLine(s.History.LineEnd())
+	}
 	if !isResumed {
 		return
 	}
@@ -272,7 +276,7 @@ func (h *historyTrial) do(m historyMove) {
 	case "end":
 		h.goToEnd()
 	case "branch":
-		h.key([]string{"[", "]"}[m.arg%2])
+		h.jump([]string{"[", "]"}[m.arg%2])
 	case "home":
 		h.goHome()
 	case "play":
@@ -345,6 +349,14 @@ func (h *historyTrial) change(m historyMove) {
 	}
 }
 
+// jump presses a key that leads to another ending. That repeats no step, even if it passes a pending delay.
+func (h *historyTrial) jump(key string) {
+	pending := h.model.actedAt
+	h.model.actedAt = map[stepPath]stepFates{}
+	h.key(key)
+	h.model.actedAt = pending
+}
+
 // goToEnd presses the key that may play all of the script.
 func (h *historyTrial) goToEnd() {
 	if !h.isLesson() {
@@ -381,12 +393,15 @@ func (h *historyTrial) play() {
 
 // intervene types a fault or a request, and reports whether the program has accepted it.
 func (h *historyTrial) intervene(command string) bool {
-	at := pathOf(h.cursor())
+	from := h.cursor()
 	if command == "" || !h.enter(":", command) {
 		return false
 	}
 
-	h.model.actedAt[at] = maps.Clone(h.model.fates)
+	h.model.actedAt[pathOf(from)] = maps.Clone(h.model.fates)
+	if to := h.cursor(); to != from && h.session().Inputs.AuthorOf(to) != whatif.User { // the file takes that step by itself
+		h.model.actedAt[pathOf(from)] = stepFates{}
+	}
 	h.observe()
 	return true
 }
