@@ -29,7 +29,7 @@ func (j *Journal) RestoreRecording(recording *script.Script) {
 		if e.Moves() {
 			r.repeatDeletions()
 		}
-		r.retakeEntry(e)
+		r.retakeEntry(i)
 		switch {
 		case e.Kind == script.Blank:
 			r.deleteTexts(func(kind script.EntryKind) bool { return recfile.IsDeletion(*e, kind) })
@@ -58,7 +58,7 @@ func (j *Journal) RestoreRecording(recording *script.Script) {
 func (j *Journal) ReplayRecording(of *script.Script) bool {
 	r := newRetaker(j.session, of)
 	for i := range r.recording.Entries {
-		if !r.retakeEntry(&r.recording.Entries[i]) {
+		if !r.retakeEntry(i) {
 			return false
 		}
 	}
@@ -190,8 +190,9 @@ func (r *retaker) findNextVisit() *rundoc.Visit {
 	return nil
 }
 
-// retakeEntry repeats what the user did in an entry of a recording, and reports whether it could.
-func (r *retaker) retakeEntry(e *script.Entry) bool {
+// retakeEntry repeats what the user did in entry i of the recording, and reports whether it could.
+func (r *retaker) retakeEntry(i int) bool {
+	e := &r.recording.Entries[i]
 	if e.Moves() {
 		if r.hasInputs && r.isScriptStep(e) { // it has these inputs already
 			r.inputs, r.hasInputs = nil, false
@@ -208,7 +209,7 @@ func (r *retaker) retakeEntry(e *script.Entry) bool {
 		r.names.Add(at)
 		return at != before
 	case script.Back:
-		return r.retakeJump(e)
+		return r.retakeJump(e, r.recording.Entries[i+1:])
 	case script.Ask:
 		r.asked = append(r.asked, e)
 		r.texts[e.Kind]++
@@ -281,13 +282,19 @@ func (r *retaker) finish() {
 }
 
 // retakeJump repeats a recorded jump, and reports whether it could. If the open script is about to make
-// the same jump, the script advances. Otherwise the jump was the user's.
-func (r *retaker) retakeJump(e *script.Entry) bool {
+// the same jump, the script advances. Otherwise the jump was the user's. later has the entries that follow it.
+func (r *retaker) retakeJump(e *script.Entry, later []script.Entry) bool {
 	from, to := r.Timeline.Cursor(), r.names.Find(e.Text)
 	if to == nil {
 		to = r.backTarget(*e)
 	}
-	isSameJump := func(v *rundoc.Visit) bool { return !v.IsStep && v.At == to && v.Move.Entry.Hides == e.Hides }
+
+	// A student may look back to where the lesson is about to go. Then its text for that visit does not follow.
+	isBare := len(later) == 0 || later[0].Moves() || recfile.IsEndMarker(&later[0])
+	isSameJump := func(v *rundoc.Visit) bool {
+		lacksText := isBare && r.History.Doc().HasTask() && len(v.Text()) > 0
+		return !v.IsStep && v.At == to && v.Move.Entry.Hides == e.Hides && !lacksText
+	}
 
 	switch {
 	case to == nil, e.Hides != 0 && (to == from || !to.LeadsTo(from)):

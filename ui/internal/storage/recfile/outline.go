@@ -124,7 +124,7 @@ func (o *outline) moveTo(p *point) {
 
 // add appends the next entry of a recording to the outline, and updates the tree of steps and the current position.
 func (o *outline) add(e script.Entry) {
-	if isEndMarker(&e) {
+	if IsEndMarker(&e) {
 		o.endMarker = []script.Entry{e}
 		return
 	}

@@ -56,8 +56,8 @@ func IsPrivate(e script.Entry) bool { return roles[e.Kind] == private }
 // HidesBranch reports whether e is a jump that undoes or removes the steps that it leaves.
 func HidesBranch(e script.Entry) bool { return e.Kind == script.Back && e.Hides != 0 }
 
-// isEndMarker reports whether e is the comment that ends a complete recording.
-func isEndMarker(e *script.Entry) bool {
+// IsEndMarker reports whether e is the comment that ends a complete recording.
+func IsEndMarker(e *script.Entry) bool {
 	return e.Kind == script.Comment && e.Text == script.End().Text
 }
 

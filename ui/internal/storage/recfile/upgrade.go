@@ -390,7 +390,7 @@ func (u *upgrader) finish() []script.Entry {
 	if unused := u.unused[u.tree.current().at]; len(unused) > 0 {
 		last := u.entries[len(u.entries)-1]
 		line := last.Line
-		if !isEndMarker(&last) {
+		if !IsEndMarker(&last) {
 			line++
 		}
 		u.setInputs(unused, line)
