@@ -164,6 +164,7 @@ func (j *Journal) Prune(b *timeline.Branch) (msg string) {
 	if err := s.History.Remove(b); err != nil {
 		return err.Error()
 	}
+	j.ensureFile()
 	j.dropReferencesTo(subtree)
 
 	s.refresh()
