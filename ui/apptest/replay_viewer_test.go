@@ -601,8 +601,12 @@ func TestSteppingThroughALinkLeavesNoRecording(t *testing.T) {
 }
 
 func TestEndKeyStaysOnThePickedEnding(t *testing.T) {
-	p := view(t, recordSample(t, "paxos", "two endings").text, Options{NoRecord: true})
+	recording := recordSample(t, "paxos", "two endings").text
+	p := view(t, recording, Options{NoRecord: true})
 	p.press("G", "[", "G").expectAtStep(19).press("G").expectAtStep(19)
+
+	resumed := start(t, 80, 24, Options{Open: parseRecording(t, recording), NoRecord: true, At: session.AtEnd})
+	resumed.press("[", "G").expectAtStep(19).press("G").expectAtStep(19)
 }
 
 func TestLookAtTheEndOfAScenarioLeavesNoRecording(t *testing.T) {
