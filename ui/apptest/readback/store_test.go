@@ -177,8 +177,9 @@ func (t *truth) contentOf(reply message) string {
 
 func (f *frame) checkStoredValues(name, text string) {
 	const version = ` +(?:\[|t=)`
+	const notes = `KEY: hint for|\] +KEY: \d+ siblings`
 	key := "" // of the rows that follow; a note beside them may name another
-	for _, m := range matchAll(remove(text, `KEY: (hint for|\d+ siblings)`), `(KEY):( +–)?|(VALUE)`+version) {
+	for _, m := range matchAll(remove(text, notes), `(KEY):( +–)?|(VALUE)`+version) {
 		key = cmp.Or(m[1], key)
 		if value := m[3]; value != "" {
 			f.check("card value", f.holds(name, value) && (key == "" || key == f.requestOf(value).Args[0]), value, text)
