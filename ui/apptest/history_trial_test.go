@@ -177,8 +177,10 @@ func (h *historyTrial) beginRun(isResumed bool) {
 	h.current = s
 	before := h.model
 	h.model.begin(contentOf(s.History.Opened()), contentOf(s.History.Doc()), s.Script.BuiltIn)
-	isUsersDelay := func(e script.Entry) bool { return e.Kind == script.Delay && e.Author == script.You }
-	if saved := s.History.Opened().SavedPosition(); slices.ContainsFunc(saved.Pending, isUsersDelay) {
+	isUsersInput := func(e script.Entry) bool {
+		return (e.Kind == script.Delay && e.Author == script.You) || isCancellation(e)
+	}
+	if saved := s.History.Opened().SavedPosition(); slices.ContainsFunc(saved.Pending, isUsersInput) {
 		h.model.actedAt[pathOf(saved.At)] = stepFates{} // the next step may redo one, but repeats none
 	}
 	if h.m.app.CurrentRun().IsVariant() { // it repeats the user's steps with a rule off
@@ -188,7 +190,7 @@ func (h *historyTrial) beginRun(isResumed bool) {
 		return
 	}
 
-	if slices.ContainsFunc(s.Inputs.PendingAt(h.cursor()).Lines, isUsersDelay) { // likewise if the log has it, and not its source
+	if slices.ContainsFunc(s.Inputs.PendingAt(h.cursor()).Lines, isUsersInput) { // likewise if the log has it, and not its source
 		h.model.actedAt[pathOf(h.cursor())] = stepFates{}
 	}
 	h.shown.addAll(h.model.fates)
@@ -198,6 +200,9 @@ func (h *historyTrial) beginRun(isResumed bool) {
 		h.model.trim = before.trim
 	}
 }
+
+// isCancellation reports whether an input takes back a request that still waits.
+func isCancellation(e script.Entry) bool { return e.Kind == script.Queue && e.Hides == script.Undone }
 
 func (h *historyTrial) quit() {
 	if !h.hasQuit {
@@ -468,7 +473,7 @@ func (h *historyTrial) undo() bool {
 	isOwnDelay := func(e script.Entry) bool { return e.Kind == script.Delay && e.Line == 0 }
 	leadsToRedo := func(e script.Entry) bool {
 		isRecordedScript := e.Kind == script.WhatIf && e.Line > 0
-		return isRecordedScript || e.Kind == script.Delay || (e.Kind == script.Queue && e.Hides == script.Undone)
+		return isRecordedScript || e.Kind == script.Delay || isCancellation(e)
 	}
 	pending := h.session().Inputs.PendingAt(h.cursor()).Lines
 	delete(h.model.actedAt, pathOf(h.cursor()))
