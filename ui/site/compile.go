@@ -23,9 +23,23 @@ var buildFlags = []string{
 	"-ldflags=-s -w",
 }
 
+// searchFlags keep inlining in the packages where a search spends its time. Without it, the key w takes a seventh longer.
+var searchFlags = []string{
+	"-gcflags=synod/engine=",
+	"-gcflags=synod/engine/explore=",
+	"-gcflags=synod/paxos=",
+	"-gcflags=synod/paxos/ballot=",
+	"-gcflags=synod/quorum/sets=",
+	"-gcflags=github.com/cespare/xxhash/v2=",
+	"-gcflags=encoding/binary=",
+	"-gcflags=math/bits=",
+	"-gcflags=reflect=",
+	"-gcflags=sync/...=",
+}
+
 // The programs, as the last arguments of go build.
 var (
-	terminalPackage = []string{"."}
+	terminalPackage = slices.Concat(searchFlags, []string{"."})
 	coursePackage   = []string{"-tags=course", "synod/ui/site/course"}
 )
 
