@@ -131,7 +131,24 @@ func (r *run) noteEvents() {
 	if r.step.Returned() {
 		op := r.world.History().Last()
 		r.events[op.Name+":"+op.Outcome.String()] = true
+		if op.Name == "get" && op.Outcome == engine.OK && missesUnfinishedPut(op, r.world.History().Ops()) {
+			r.events["get:misses-unfinished"] = true
+		}
 	}
+}
+
+// missesUnfinishedPut reports whether a get lacks a value that its client has read before, and whose put had not succeeded.
+func missesUnfinishedPut(get *engine.Op, ops []*engine.Op) bool {
+	hasRead := func(op *engine.Op, put *engine.Op) bool {
+		isOwnGet := op.Name == "get" && op.Client == get.Client && op.Args[0] == put.Args[0]
+		return isOwnGet && slices.Contains(strings.Fields(op.Value), put.Args[1])
+	}
+	return slices.ContainsFunc(ops, func(put *engine.Op) bool {
+		if put.Name != "put" || put.Args[0] != get.Args[0] || (put.Outcome == engine.OK && put.HappensBefore(get)) {
+			return false
+		}
+		return !hasRead(get, put) && slices.ContainsFunc(ops, func(op *engine.Op) bool { return hasRead(op, put) })
+	})
 }
 
 // settle repairs everything and delivers all messages. Then it fires one timer at a time until a new call succeeds,
