@@ -48,13 +48,10 @@ func (t *Timeline) Reveal(p *Point) {
 }
 
 // LeadsTo reports whether the run to another point passes through p, or ends there. It goes from fork to fork, so a
-// long run costs no more, unless that point is concealed.
+// long run costs hardly more.
 func (p *Point) LeadsTo(later *Point) bool {
-	for later.isConcealed && later.Step > p.Step {
-		later = later.Parent
-	}
 	if p.isConcealed || later.isConcealed {
-		return later == p
+		return later.ancestorAt(p.Step) == p
 	}
 
 	for later.Branch != p.Branch && later.Branch.Fork != nil {

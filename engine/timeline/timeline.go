@@ -21,6 +21,7 @@ type Point struct {
 	Step   int    // steps from the start
 	Name   string // set by Timeline.Mark; may be empty
 	next   []*Point
+	skip   *Point // the ancestor whose Step is this one's without its lowest set bit; see ancestorAt
 
 	concealed   []*Point // the children that are concealed
 	isConcealed bool
@@ -148,7 +149,9 @@ func (p *Point) successor(c engine.Choice, step *engine.Step) (*Point, error) {
 		return nil, err
 	}
 	w := step.World()
-	return &Point{Parent: p, Choice: step.Choice, World: w, Branch: p.Branch, Step: p.Step + 1, Score: step.Judge(p.Score, w)}, nil
+	child := &Point{Parent: p, Choice: step.Choice, World: w, Branch: p.Branch, Step: p.Step + 1, Score: step.Judge(p.Score, w)}
+	child.skip = p.ancestorAt(child.Step & p.Step)
+	return child, nil
 }
 
 // attach adds p to the children of its parent, and to a branch.
@@ -349,6 +352,18 @@ func (p *Point) On(line []*Point) bool { return p.Step < len(line) && line[p.Ste
 func (p *Point) Up(n int) *Point {
 	for ; p != nil && n > 0; n-- {
 		p = p.Parent
+	}
+	return p
+}
+
+// ancestorAt returns the point of the run to p that has the given step, or p if that step is later. It takes few hops.
+func (p *Point) ancestorAt(step int) *Point {
+	for p.Step > step {
+		if p.skip.Step >= step {
+			p = p.skip
+		} else {
+			p = p.Parent
+		}
 	}
 	return p
 }
