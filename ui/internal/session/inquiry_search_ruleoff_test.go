@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/declare/checkplan"
 	"synod/engine/explore"
 	"synod/engine/script"
@@ -19,12 +20,12 @@ import (
 // listSwitchesOfListings returns "PROTOCOL -RULE" for each switch of each protocol that has pseudocode. Of a protocol
 // with classic switches, it returns only those.
 func listSwitchesOfListings(t testing.TB) (clusters []string) {
-	hasListing := func(n engine.NodeSpec) bool {
-		_, ok := n.Node.(interface{ Algorithm() string })
-		return ok
-	}
 	for _, p := range presets.Protocols() {
-		if p.Outside || !slices.ContainsFunc(play(t, p.Name, 1).Timeline.Start().World.System().Nodes(), hasListing) {
+		if p.Outside {
+			continue
+		}
+		sys := play(t, p.Name, 1).Timeline.Start().World.System()
+		if declare.Of(sys).Algorithm == "" {
 			continue
 		}
 		hasClassics := slices.ContainsFunc(p.Rules, func(r engine.Rule) bool { return r.Classic })
@@ -33,6 +34,9 @@ func listSwitchesOfListings(t testing.TB) (clusters []string) {
 				clusters = append(clusters, p.Name+" -"+rule)
 			}
 		}
+	}
+	if len(clusters) == 0 {
+		t.Fatal("no protocol has pseudocode")
 	}
 	return clusters
 }
