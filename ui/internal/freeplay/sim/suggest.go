@@ -94,32 +94,45 @@ func (s *Sim) sampleWorkload(node engine.NodeID, spec *engine.CallSpec, queued [
 	return suggestion
 }
 
-// WouldCall reports whether an automatic client could choose the call now, through whichever server, and whether it would
-// name one. It writes no value that a recent request has had, unless its workload repeats one. A call without a value may
+// AdaptAutomaticCall returns a call from another run as its automatic client would make it now, and reports whether the
+// client could choose it at all. The workload picks the server, or none; only one that it would draw at random is kept.
+//
+// A client writes no value that a recent request has had, unless its workload repeats one. A call without a value may
 // also be what the client would begin with, such as a read.
-func (f *Fork) WouldCall(call engine.Choice) (isPossible, namesServer bool) {
+func (f *Fork) AdaptAutomaticCall(call engine.Choice) (adapted engine.Choice, isPossible bool) {
 	const noValue = "?"
 	sc := *f.schedule
 	defer sc.recoverPanic()
-	isPossible, namesServer = true, true // if the workload panics
+	adapted, isPossible = call, true // if the workload panics
 
 	w := sc.world
 	wanted, _ := call.SplitVia()
-	turns := []engine.Turn{{Value: noValue}}
+	var turns []engine.Turn
 	for _, value := range append(listUnusedWords(w, wanted.Args()), noValue) {
 		turns = append(turns, engine.Turn{Last: sc.lastOps[call.From], Value: value})
 	}
+	turns = append(turns, engine.Turn{Value: noValue})
 
 	nextCall := workloadOf(w.Protocol(), w.System().Role(call.From)).Next
 	for _, turn := range turns {
 		turn.World, turn.Node = w, call.From
+		var matches []engine.Choice
 		for turn.Random = range suggestTries {
-			if own, server := toCall(call.From, nextCall(turn)).SplitVia(); own == wanted {
-				return true, server != ""
+			own := toCall(call.From, nextCall(turn))
+			if bare, _ := own.SplitVia(); bare == wanted {
+				matches = append(matches, own)
 			}
 		}
+
+		matches = slices.Compact(matches)
+		if len(matches) == 1 {
+			return matches[0], true
+		}
+		if len(matches) > 1 { // the server is random
+			return call, true
+		}
 	}
-	return false, false
+	return call, false
 }
 
 // listUnusedWords returns those of the words that no recent request has as an argument.

@@ -267,19 +267,12 @@ func (s *side) repeatStep(in *input) bool {
 		return s.injectMatchingChoice(in.choice, in)
 	}
 
-	// This side may have another leader. RedirectCall reads both the call and the old leader from the user's run.
-	call := s.RedirectCall(in.userRunAfter)
-	if !in.isAutomatic && !sim.IsMeantForLeader(in.userRunAfter) {
-		call = in.choice
-	}
-
-	// A fault that this side lacks may have provoked an automatic call, or its detour through another server.
-	isPossible, namesServer := true, true
-	if in.isAutomatic {
-		isPossible, namesServer = s.WouldCall(call)
-	}
-	if !namesServer {
-		call, _ = call.SplitVia()
+	call, isPossible := in.choice, true
+	switch {
+	case in.isAutomatic: // a fault that this side lacks may have provoked the call, or its detour through another server
+		call, isPossible = s.AdaptAutomaticCall(call)
+	case sim.IsMeantForLeader(in.userRunAfter): // this side may have another leader
+		call = s.RedirectCall(in.userRunAfter)
 	}
 
 	isMade := isPossible && s.injectMatchingChoice(call, in)

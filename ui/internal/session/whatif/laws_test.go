@@ -152,6 +152,14 @@ func TestCallToADeposedLeaderDoesNotFailWithoutTheFaults(t *testing.T) {
 	}
 }
 
+func TestDetourAroundACutOffLeaderIsNotRepeatedWithoutTheFaults(t *testing.T) {
+	_, s := playTrial(t, "raft", automatic, 62015) // c1 first asks S1, because it cannot reach the leader S2
+	without, _ := ends(s.Inquiry.CompareWithoutFaults())
+	if first := listRequests(without)[0]; first.Outcome != engine.OK {
+		t.Errorf("without the faults, %s %v = %v, want ok", first.Name, first.Args, first.Outcome)
+	}
+}
+
 func TestNewRequestToAFollowerFailsOnBothSides(t *testing.T) {
 	s := play(t, "raft", 1)
 	s.Sim.Clients = false
