@@ -160,6 +160,15 @@ func TestDetourAroundACutOffLeaderIsNotRepeatedWithoutTheFaults(t *testing.T) {
 	}
 }
 
+func TestRequestThatItsClientKeepsRepeatingHasNotFailed(t *testing.T) {
+	_, s := playTrial(t, "rabbitmq", automatic, 62006) // c3 repeats a consume that has got no result, between calls of c1
+	c := s.Inquiry.CompareWithoutFaults()
+	i := slices.IndexFunc(c.Findings, func(f recap.Finding) bool { return f.Subject == "call c3 consume" })
+	if i < 0 || c.Findings[i].Kind != recap.Retried {
+		t.Errorf("got %q, want the finding that c3's consume succeeded when retried", c.Headline)
+	}
+}
+
 func TestNewRequestToAFollowerFailsOnBothSides(t *testing.T) {
 	s := play(t, "raft", 1)
 	s.Sim.Clients = false

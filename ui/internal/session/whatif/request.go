@@ -59,6 +59,14 @@ func (r *Run) findRetried(call engine.Choice) (key requestKey, isRetry bool) {
 	return last.key, recap.IsSameCall(last.choice, call) && r.hasFailed(last.key)
 }
 
+// isRepetition reports whether a call repeats any request that has not succeeded and has attempts left. A comparison
+// must not hold such a call back: the client might move on meanwhile, and the request would seem to have failed for good.
+func (r *Run) isRepetition(call engine.Choice) bool {
+	return slices.ContainsFunc(recap.ListUnsettled(r.World()), func(request recap.Request) bool {
+		return len(request) < maxAttempts && recap.IsSameCall(recap.CallOf(request[0]), call)
+	})
+}
+
 // canRetry reports whether the latest request has been refused, and has attempts left.
 func (r *Run) canRetry() bool {
 	if len(r.requests) == 0 {

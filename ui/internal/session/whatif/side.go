@@ -190,8 +190,7 @@ func (s *side) previewSchedulerStep(h horizon) stepPreview {
 		case wantsRequest:
 			return false
 		}
-		_, isRetry := s.findRetried(c)
-		return !isRetry || !s.canRetry()
+		return !s.isRepetition(c)
 	}
 
 	trial := s.Run
