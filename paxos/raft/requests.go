@@ -75,9 +75,7 @@ func (s server) propose(value, id string, fx *engine.Effects) server {
 	term := s.decideNumber("propose.term", s.term, 0, maxMutatedValue, siteSubject{})
 	s = s.storeEntries(len(s.log), entries{{term, value}}, fx)
 	s.matchIndex = withIndex(s.matchIndex, s.servers.Index(s.id), len(s.log)) // the leader counts its own copy
-	if fx.Explaining() {
-		fx.Why("take", describeCommand(value), itoa(len(s.log)), itoa(s.term), effectRemark(value))
-	}
+	s.explainProposal(value, fx)
 
 	// The request waits for its commit, unless that rule is switched off and it is answered here.
 	if waitingID := s.faultyReplyBeforeCommit(id, value, fx); waitingID != "" {

@@ -322,6 +322,19 @@ func (s server) explainVictory(fx *engine.Effects) {
 	fx.Why("won", itoa(s.term), s.memberNames(s.votes), itoa((s.votes & s.config).Size()), itoa(s.config.Size()), outlook)
 }
 
+// explainProposal narrates that a leader has appended an entry of its own.
+func (s server) explainProposal(value string, fx *engine.Effects) {
+	if !fx.Explaining() {
+		return
+	}
+
+	outlook := "has its followers copy the entry, and commits it once a majority stores it"
+	if len(s.followers()) == 0 {
+		outlook = "commits the entry by itself, since it has no followers"
+	}
+	fx.Why("take", describeCommand(value), itoa(len(s.log)), itoa(s.term), effectRemark(value), outlook)
+}
+
 // explainHeartbeat narrates what a leader sends when its heartbeat timer fires.
 func (s server) explainHeartbeat(fx *engine.Effects) {
 	sent := "each follower a heartbeat, with any entries that it may lack"

@@ -67,6 +67,18 @@ func TestEveryStepHasAGist(t *testing.T) {
 	}
 }
 
+func TestLeaderWithoutFollowersHasNoneCopyAnEntry(t *testing.T) {
+	for name, want := range map[string]bool{"etcd-wait-is-over": false, "raft-basic": true} {
+		p, _ := presets.Find(name)
+		isCopied := func(at *timeline.Point) bool {
+			return at.Parent != nil && strings.Contains(narrate.Step(at.Explain()).Why, "followers copy the entry")
+		}
+		if got := slices.ContainsFunc(playScript(t, p.Script), isCopied); got != want {
+			t.Errorf("%s has followers copy an entry: got %t, want %t", name, got, want)
+		}
+	}
+}
+
 func TestGistOfKnownSteps(t *testing.T) {
 	for _, c := range []struct {
 		name string
