@@ -25,6 +25,7 @@ type Format struct {
 	Timed       bool // takes --speed
 	Animated    bool // can have frames between steps
 	Binary      bool
+	ForPrograms bool    // is read by programs, which know the nodes by their IDs
 	FullStates  bool    // writes the whole state at each step
 	AllBranches bool    // also writes the undone and removed ones, as synod run does
 	AnyEnding   bool    // lists the steps of a range on any ending, not only on the last
@@ -69,14 +70,15 @@ var Formats = []Format{
 		WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, o RunOptions) error {
 			return export.Diagram{Run: r, Stretch: s, ASCII: o.ASCII}.Mermaid(out)
 		}},
-	{Name: "shiviz", Extension: "log", WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, _ RunOptions) error {
-		return export.ShiViz(out, r, s)
-	}},
-	{Name: "itf", Extension: "itf.json", FullStates: true,
+	{Name: "shiviz", Extension: "log", ForPrograms: true,
+		WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, _ RunOptions) error {
+			return export.ShiViz(out, r, s)
+		}},
+	{Name: "itf", Extension: "itf.json", ForPrograms: true, FullStates: true,
 		WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, o RunOptions) error {
 			return export.ITF(JSONWriter(out, o.ASCII), r, s)
 		}},
-	{Name: "json", AllBranches: true, Holds: Notes | Chapters | Questions | Branches,
+	{Name: "json", ForPrograms: true, AllBranches: true, Holds: Notes | Chapters | Questions | Branches,
 		WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, o RunOptions) error {
 			return export.JSON(JSONWriter(out, o.ASCII), r, s)
 		}},
