@@ -1,9 +1,11 @@
 package cli
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -18,6 +20,26 @@ func TestReleasedProgramRecordingReplaysWithoutTheProgram(t *testing.T) {
 	for _, want := range []string{`broken("KEPT") is true`, "4 steps", "#d5035392ff217ff0"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("output lacks %q:\n%s", want, out)
+		}
+	}
+}
+
+// Each row has the steps and the last fingerprint that release 6a9432f3 gave without the settings.
+func TestUpgradeStepsRestoreTheReleasedSeededRuns(t *testing.T) {
+	fingerprint := regexp.MustCompile(` #([0-9a-f]{16})\b`)
+	for settings, want := range map[string]string{
+		"paxos opening=none":                                              "32 b446cb80c41d11db",
+		"quorum opening=none put-reply=siblings":                          "53 8d54af9c16ffac6b",
+		"multi-paxos opening=none resend=open announce=false nacks=false": "202 bf9438bb1fe1e328",
+		"kafka steady=false":                                              "165 9b1402a19621c03e",
+		"hdfs steady=false":                                               "236 01d48957691b506b",
+		"gfs steady=false":                                                "319 f2f579f628c0fe9d",
+		"write-all steady=false":                                          "111 a2591ebb86499fe3",
+		"riak put-reply=siblings":                                         "110 bce2c7d132cc9c06",
+	} {
+		steps := fingerprint.FindAllStringSubmatch(recordPipe(t, settings+" --seed 7", "play 40\n"), -1)
+		if got := fmt.Sprint(len(steps), " ", steps[len(steps)-1][1]); got != want {
+			t.Errorf("%s: got %s, want %s", settings, got, want)
 		}
 	}
 }
