@@ -1,6 +1,7 @@
 package apptest
 
 import (
+	"strings"
 	"testing"
 
 	"synod/internal/testenv"
@@ -25,6 +26,36 @@ func TestLessonHistoryMarksTheStaleReadAndShowsTheCopies(t *testing.T) {
 	p.expect("|-R(x)0-| ✗", "primary S", "[   x=1   ][  all 0  ][  all 0  ][   x=1   ]", "P2's read x returned 0")
 	p.expectNot("|-W(x)1-| ✗", "P2.1", "tried:")
 	openCard(t, "L22", "Both registers start at 0").expectNot("copy")
+}
+
+func TestLectureDrawsTheDiagramThatItsLessonDescribes(t *testing.T) {
+	for name, wants := range map[string][]string{
+		"L21-clocks":              {"A2     send m1", "C1     local"},
+		"L21-clocks-2-timestamps": {"B1     recv m1  3", "B2     send m2  4"},
+		"L22-models":              {"|-W(x)1-|", "|-R(x)?->"},
+	} {
+		p := openPresetWith(t, 80, 24, name, Options{Layout: "presenter"}).pressUntil("pgdown", "\n1) ").expect(wants...)
+		p.runCommands("show network").expectNot(wants...).press("esc").expect(wants...).press("tab").expectNot(wants...)
+	}
+}
+
+func TestLectureLeavesTimestampsToTheClass(t *testing.T) {
+	p := openPresetWith(t, 80, 24, "L21-clocks-problems", Options{Layout: "presenter"})
+	for range 6 {
+		p.press("pgdown").expectNot("Lamport clock", "with timestamp", "its clock", "vector")
+	}
+	p.expect("What is the Lamport timestamp of A2?", "A2     recv m1")
+}
+
+func TestFollowersGetTheWholeDiagramOfALesson(t *testing.T) {
+	scene := builtInEntry(t, "L21-clocks-2-timestamps")
+	p := startLecture(t, Options{Open: scene.Script, Name: scene.Name, Layout: "presenter"})
+	p.press("esc").pressUntil("pgdown", "Which comparison").expect("[2,2,3]")
+
+	if upright := strings.Join(p.latestCard().Shapes, "\n"); !strings.Contains(upright, "[2,2,3]") {
+		t.Errorf("the picture for an upright phone lacks the last vector:\n%s", upright)
+	}
+	p.join("ann").expectInSync().expect("C3     local")
 }
 
 func TestLessonGivesNoStarToAStaleReplica(t *testing.T) {

@@ -106,7 +106,7 @@ func (l *Lesson) notesAtCursor() []*script.Entry {
 func (l *Lesson) HasRevealedPane(pane string) bool {
 	precedingQuestion, isRevealed := l.revealedAfter[pane]
 	if isAlgorithm(pane) {
-		isRevealed = l.scriptedPicture() == pane
+		isRevealed = l.scriptedStaging().picture == pane
 	}
 
 	awaitsAnswer := precedingQuestion != nil && (precedingQuestion == l.Question() || precedingQuestion == l.DeferredQuestion())

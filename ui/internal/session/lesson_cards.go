@@ -120,7 +120,6 @@ type cardBuilder struct {
 	describe   func(*timeline.Point) string // like SummarizeStep
 	cards      []Card
 	title      string
-	diagram    string
 	staging    staging
 	unnarrated *timeline.Point // the last step, until it is narrated
 }
@@ -160,19 +159,12 @@ func (b *cardBuilder) addEvent(event script.Event) {
 	case script.Choose:
 		b.flushStep()
 		b.awaitCrash(e)
-		showsAllSteps := b.diagram != "" && !isAlgorithm(b.diagram)
+		showsAllSteps := isTextbookDiagram(b.staging.diagram)
 		if !event.Skipped && event.Err == nil && !showsAllSteps {
 			b.unnarrated = event.Point
 		}
 	case script.Back:
 		b.flushStep()
-	case script.Show:
-		word, _, _ := strings.Cut(e.Text, " ")
-		if slices.Contains([]string{DiagramEvents, DiagramLamport, DiagramVectors, DiagramHistory, "compare"}, word) || isAlgorithm(word) {
-			b.diagram = e.Text
-		} else if isStatePicture(e) {
-			b.diagram = ""
-		}
 	case script.Chapter:
 		b.title = narrate.Clean(e.Text)
 	case script.Narrate:
@@ -191,7 +183,7 @@ func (b *cardBuilder) addEvent(event script.Event) {
 
 func (b *cardBuilder) addCard(c Card) {
 	c.Title, b.title = b.title, ""
-	c.Diagram, c.Hidden = b.diagram, b.staging.hidden
+	c.Diagram, c.Hidden = b.staging.diagram, b.staging.hidden
 	c.Grid, c.History = isGrid(b.staging.picture), historyName(b.staging.picture)
 	b.cards = append(b.cards, c)
 }

@@ -12,6 +12,7 @@ import (
 // staging is how a script wants its state drawn, after some of its entries.
 type staging struct {
 	picture   string // the argument of the last show line that selects one
+	diagram   string // see Card.Diagram
 	hidden    string // the arguments of the last hide line
 	routine   string // the kinds of messages of the last "show routine" line
 	pending   string // the highlight line for the next narration or question
@@ -27,6 +28,12 @@ func isStatePicture(e *script.Entry) bool {
 func isAlgorithm(picture string) bool {
 	word, _, _ := strings.Cut(picture, " ")
 	return word == "algorithm"
+}
+
+// isTextbookDiagram reports whether the argument of a show line selects a diagram of the run, or two version vectors.
+func isTextbookDiagram(picture string) bool {
+	word, _, _ := strings.Cut(picture, " ")
+	return slices.Contains([]string{DiagramEvents, DiagramLamport, DiagramVectors, DiagramHistory, "compare"}, word)
 }
 
 // isGrid reports whether the argument of a show line selects the grid, or one of its forms.
@@ -45,8 +52,12 @@ func historyName(picture string) string {
 // after returns the staging after one more entry.
 func (st staging) after(e *script.Entry) staging {
 	switch {
+	case e.Kind == script.Show && isAlgorithm(e.Text):
+		st.picture, st.diagram = e.Text, e.Text
 	case isStatePicture(e):
-		st.picture = e.Text
+		st.picture, st.diagram = e.Text, ""
+	case e.Kind == script.Show && isTextbookDiagram(e.Text):
+		st.diagram = e.Text
 	case e.Kind == script.Show && strings.HasPrefix(e.Text, "routine "):
 		st.routine = strings.TrimPrefix(e.Text, "routine ")
 	case e.Kind == script.Hide:
@@ -62,7 +73,7 @@ func (st staging) after(e *script.Entry) staging {
 // stager remembers the staging at the points of a script.
 type stager struct {
 	last       staging
-	pictures   map[int]string // by the ID of a visit; nil until the script stages anything
+	pictures   map[int]staging // by the ID of a visit; nil until the script stages anything
 	highlights map[*script.Entry]string
 }
 
@@ -71,27 +82,41 @@ func (l *Lesson) stage(v *rundoc.Visit, e *script.Entry) {
 	st := &l.stager
 	st.last = st.last.after(e)
 	if st.pictures == nil && st.last != (staging{}) {
-		st.pictures, st.highlights = map[int]string{}, map[*script.Entry]string{}
+		st.pictures, st.highlights = map[int]staging{}, map[*script.Entry]string{}
 	}
 	if st.pictures != nil {
-		st.pictures[v.ID], st.highlights[e] = st.last.picture, st.last.highlight
+		st.pictures[v.ID], st.highlights[e] = st.last, st.last.highlight
 	}
 }
 
 // ShowsGrid reports whether the script asks for the state grid at the cursor, instead of the network.
 // Off the script, the picture of the last scripted point stays until simulated time begins.
-func (l *Lesson) ShowsGrid() bool { return isGrid(l.scriptedPicture()) }
+func (l *Lesson) ShowsGrid() bool { return isGrid(l.scriptedStaging().picture) }
 
 // ScriptedHistory returns the form of the grid that the script asks for at the cursor, such as "versions",
 // or "".
-func (l *Lesson) ScriptedHistory() string { return historyName(l.scriptedPicture()) }
+func (l *Lesson) ScriptedHistory() string { return historyName(l.scriptedStaging().picture) }
 
-// scriptedPicture returns the picture that the script asks for at its last step on the way to the cursor.
-// It returns "" once the run is in simulated time.
-func (l *Lesson) scriptedPicture() string {
+// ScriptedDiagram returns a card with the textbook diagram that a lesson's text describes at the cursor. It reports false
+// if there is none, and in the exercise, whose steps are chosen in the network.
+func (l *Lesson) ScriptedDiagram() (Card, bool) {
+	if l.session.Script.Head.Lesson.ID == "" || l.exercise.set != nil {
+		return Card{}, false
+	}
+
+	st := l.scriptedStaging()
+	if !isTextbookDiagram(st.diagram) {
+		return Card{}, false
+	}
+	return Card{Point: l.session.Timeline.Cursor(), Diagram: st.diagram, Hidden: st.hidden, subject: l.subjectText()}, true
+}
+
+// scriptedStaging returns what the script asks for at its last step on the way to the cursor. It asks for nothing once
+// the run is in simulated time.
+func (l *Lesson) scriptedStaging() staging {
 	// Every frame asks, so do not walk back through a long run if the script has selected no picture.
 	if len(l.stager.pictures) == 0 {
-		return ""
+		return staging{}
 	}
 
 	line := l.session.History.Line()
@@ -103,11 +128,16 @@ func (l *Lesson) scriptedPicture() string {
 			break
 		}
 	}
-	return ""
+	return staging{}
 }
 
 // Subject returns what the open question is about, or else the last narration or question at the cursor.
 func (l *Lesson) Subject() script.Subject {
+	return script.SubjectOf(l.subjectText(), l.session.Timeline.Cursor().State().System())
+}
+
+// subjectText returns the text or the highlight line that names the Subject.
+func (l *Lesson) subjectText() string {
 	text, open := "", l.Question()
 	for _, e := range l.VisibleEntries() {
 		if e.Kind == script.Narrate || e.Kind == script.Ask {
@@ -117,5 +147,5 @@ func (l *Lesson) Subject() script.Subject {
 			break
 		}
 	}
-	return script.SubjectOf(text, l.session.Timeline.Cursor().State().System())
+	return text
 }

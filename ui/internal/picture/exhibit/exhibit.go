@@ -35,7 +35,8 @@ type Panel struct {
 	Title, Text string // in a comparison: the run's name, and its answer
 	At          *timeline.Point
 
-	Draw func(c *canvas.Canvas)
+	Draw       func(c *canvas.Canvas)
+	MinColumns int // Draw would cut a narrower picture off
 
 	History    *history.Picture
 	Network    *network.Network

@@ -39,7 +39,7 @@ func (p *Panel) Paint(palette svg.Palette, columns, networkRows int) Drawing {
 	case p.Network != nil:
 		pic = p.Network.Layout(p.View, columns, networkRows)
 	default:
-		pic = toPicture(p.drawCells(columns))
+		pic = toPicture(p.drawCells(max(columns, p.MinColumns)))
 	}
 	return Drawing{svg.Group(pic, palette), pic.W * svg.CellWidth, pic.H * svg.CellHeight}
 }

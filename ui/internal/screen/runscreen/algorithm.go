@@ -29,8 +29,7 @@ const (
 
 // scriptedAlgorithm returns the argument of the script's line "show algorithm", unless the user has chosen a view.
 func (c *viewChoices) scriptedAlgorithm(r *runview.Run) string {
-	isLeftToScript := c.mainView == pictureView && c.picture == noPicture && c.mode == nil && !c.local
-	if !isLeftToScript || c.chooseForm(algorithm.Unlimited, algorithm.Unlimited) == logForm {
+	if !c.isLeftToScript() {
 		return ""
 	}
 	return r.ScriptedAlgorithm()

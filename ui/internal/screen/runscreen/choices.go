@@ -29,6 +29,7 @@ type viewChoices struct {
 	zoomed            bool
 	offsets           layout.Offsets
 	isOnResultPage    bool // the forward key has opened the picture at the end of a failing run
+	followsLecture    bool // the screen is that of a member of the audience
 	hidesNotes        bool // the presenter layout leaves the script's narration to the speaker
 	slidePage         int  // of a slide of text, from 0
 }
@@ -68,7 +69,7 @@ func (c *viewChoices) showFirstView() {
 func (c *viewChoices) setGrid(r *runview.Run, grid bool) {
 	c.picture, c.history = noPicture, ""
 	switch {
-	case grid == c.prefersGrid(r) && r.ScriptedAlgorithm() == "":
+	case grid == c.prefersGrid(r) && r.ScriptedAlgorithm() == "" && !c.hasTextbookDiagram(r):
 	case grid:
 		c.picture = gridPicture
 	default:
@@ -91,8 +92,17 @@ func (c *viewChoices) showPicture(r *runview.Run, name string) {
 	}
 }
 
-// currentView returns the main view, but tells the history and a script's algorithm from the other pictures.
+// isLeftToScript reports whether the user has chosen no view, so that the script may choose one.
+func (c *viewChoices) isLeftToScript() bool {
+	isUsualPicture := c.mainView == pictureView && c.picture == noPicture && c.mode == nil && !c.local
+	return isUsualPicture && c.chooseForm(algorithm.Unlimited, algorithm.Unlimited) != logForm
+}
+
+// currentView returns the main view, but tells the history and a script's diagram or algorithm from the other pictures.
 func (c *viewChoices) currentView(r *runview.Run) *paneKind {
+	if c.showsTextbookDiagram(r) {
+		return textbookView
+	}
 	if c.scriptedAlgorithm(r) != "" {
 		return algorithmView
 	}

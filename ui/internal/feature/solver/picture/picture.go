@@ -53,6 +53,14 @@ func Solved(p *notation.Problem) *Picture {
 	return Of(p)
 }
 
+// Fit returns at most rows lines: the heading, and the latest events.
+func (p *Picture) Fit(rows int) []network.Line {
+	if extra := len(p.Lines) - max(rows, 1); extra > 0 {
+		return slices.Concat(p.Lines[:1], p.Lines[1+extra:])
+	}
+	return p.Lines
+}
+
 // Text returns the lines without colours.
 func (p *Picture) Text() []string {
 	lines := make([]string, len(p.Lines))
