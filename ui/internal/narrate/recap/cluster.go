@@ -146,7 +146,7 @@ func (s *summarizer) readEnd() {
 		at := FindOnset(s.line, func(w *engine.World) bool { return slices.Equal(listMistakenHolders(w), holders) })
 		s.add(Finding{Kind: FalseLock, Subject: prose.List(holders), Size: len(holders), At: at})
 	}
-	for i, e := range s.logs.listLost(s.w) {
+	for i, e := range s.logs.listLost(s.w, s.Requests) {
 		f := Finding{Kind: LostWrite, Subject: e.text}
 		if i == 0 {
 			f.At = FindOnset(s.line[e.seenAt:], func(w *engine.World) bool { return !e.survives(w, listServerLogs(w)) })

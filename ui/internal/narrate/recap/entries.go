@@ -11,7 +11,7 @@ import (
 // This file finds the entries that the logs have lost. It reads the logs that the nodes declare for their cards.
 //
 // An entry is lost once it has been committed, and no log has it. One that only some of its holders lose, as when one disk
-// is wiped, is not.
+// is wiped, is not. Neither is one that a retry of its request has stored again, at whichever index.
 
 // entry is an entry that some log has had.
 type entry struct {
@@ -30,21 +30,29 @@ func (e *entry) is(other engine.Entry) bool {
 // logReader collects the entries of a run, by their index.
 type logReader map[int][]*entry
 
-// listLost returns the committed entries that no log of w has, by index and without no-ops.
-func (r logReader) listLost(w *engine.World) (lost []*entry) {
+// listLost returns the committed entries that no log of w has, by index and without no-ops. requests are those of w.
+func (r logReader) listLost(w *engine.World, requests Requests) (lost []*entry) {
 	logs, isNoOp := listServerLogs(w), w.Protocol().IsNoOp
 	survivors := map[string]bool{} // the values of the later entries; a server may propose a request again in another slot
+	heldTexts := map[string]bool{}
 	for _, index := range slices.Backward(slices.Sorted(maps.Keys(r))) {
 		for _, e := range r[index] {
 			if e.survives(w, logs) {
 				survivors[e.value] = e.value != ""
+				heldTexts[e.text] = true
 			} else if e.wasCommitted && !survivors[e.value] && (isNoOp == nil || !isNoOp(e.value)) {
 				lost = append(lost, e)
 			}
 		}
 	}
 	slices.Reverse(lost)
-	return lost
+
+	// Entries with equal texts are the same write only if no other request has that text.
+	isStoredAgain := func(e *entry) bool {
+		hasText := func(request Request) bool { return slices.Contains(request[0].Args, e.text) }
+		return heldTexts[e.text] && len(requests.Select(hasText)) == 1
+	}
+	return slices.DeleteFunc(lost, isStoredAgain)
 }
 
 func listServerLogs(w *engine.World) (logs []engine.Log) {

@@ -119,3 +119,25 @@ func TestFateOfARequestIsThatOfAllItsAttempts(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestValueThatARetryHasStoredAgainIsNotLost(t *testing.T) {
+	_, s := playTrial(t, "kafka", mixed, 62003) // all disks lose fig, soup and kiwi, and c1 resends kiwi
+	if got, want := wordLine(s.Timeline.Cursor().Line()), "fig and soup were committed, but are lost"; !strings.Contains(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestValueIsLostAlthoughAnotherRequestHasStoredTheSame(t *testing.T) {
+	s := play(t, "kafka steady=true", 1)
+	s.Sim.Clients = false
+	do(t, s, "call c1 append fig; 20s; call c1 append kiwi; 20s")
+	do(t, s, "crash R1 lose=disk; crash R2 lose=disk; crash R3 lose=disk; restart R1; restart R2; restart R3; 30s")
+	do(t, s, "call c1 locate; 10s; call c1 append kiwi; 20s")
+
+	if !slices.Contains(slices.Concat(listStored(worldOf(s))...), "kiwi") {
+		t.Fatalf("got the logs %v, want kiwi in one", listStored(worldOf(s)))
+	}
+	if got, want := wordLine(s.Timeline.Cursor().Line()), "fig and kiwi were committed, but are lost"; !strings.Contains(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
