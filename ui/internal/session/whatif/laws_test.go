@@ -169,6 +169,13 @@ func TestRequestThatItsClientKeepsRepeatingHasNotFailed(t *testing.T) {
 	}
 }
 
+func TestSecondReadIsAGhostOnlyRightAfterTheFirst(t *testing.T) {
+	usual := findUsualSymptoms(t, "etcd") // a client reads after one unlock in four
+	if !usual["twice: get"] || usual["twice in a row: get"] {
+		t.Errorf("got the usual symptoms %v, want a second get, but not in a row", usual)
+	}
+}
+
 func TestNewRequestToAFollowerFailsOnBothSides(t *testing.T) {
 	s := play(t, "raft", 1)
 	s.Sim.Clients = false
@@ -262,12 +269,21 @@ func (q *inquiry) findGhosts() {
 		case q.isAutomatic && findUsualSymptoms(q.t, q.config)[symptom]:
 		case strings.HasPrefix(symptom, "order"): // such as a second read
 			q.findings[otherOrder] += symptom + "; "
+		case strings.HasPrefix(symptom, "twice in a row") && q.isFirstCall(symptoms[symptom][0].Name): // a client may always begin again
+			q.findings[otherOrder] += symptom + "; "
 		case strings.HasPrefix(symptom, "first") && q.comparison.Faults[0].Before.State().History().Len() == 0: // another client begins
 			q.findings[otherOrder] += symptom + "; "
 		default:
 			q.findings[noGhosts] += symptom + "; "
 		}
 	}
+}
+
+// isFirstCall reports whether an automatic client of the cluster, left alone, begins with a call of that name.
+func (q *inquiry) isFirstCall(name string) bool {
+	return slices.ContainsFunc(slices.Collect(maps.Keys(findUsualSymptoms(q.t, q.config))), func(symptom string) bool {
+		return strings.HasPrefix(symptom, "first") && strings.HasSuffix(symptom, " "+name)
+	})
 }
 
 // checkRows checks laws 2 and 3 for the requests in the ledger.
@@ -350,30 +366,41 @@ func nameCall(op *engine.Op) string {
 func nameAnswer(op *engine.Op) string { return fmt.Sprint(op.Outcome, " ", op.Value) }
 
 // listSymptoms returns the kinds of things that a run has, each with the requests that show it: which call follows
-// which, a call that is made twice, a request that does not succeed, and a violation.
+// which, a call that is made twice or twice in a row, a request that does not succeed, and a violation.
 func listSymptoms(end *timeline.Point) map[string][]*engine.Op {
 	symptoms := map[string][]*engine.Op{}
-	previous, isMade := map[engine.NodeID]string{}, map[string]bool{}
+	previous, isMade := map[engine.NodeID]*engine.Op{}, map[string]bool{}
 	for _, op := range listRequests(end) {
 		add := func(symptom string) { symptoms[symptom] = append(symptoms[symptom], op) }
-		if previous[op.Client] == "" {
+		last := previous[op.Client]
+		if last == nil {
 			add(fmt.Sprint("first: ", op.Client, " ", op.Name))
 		} else {
-			add(fmt.Sprint("order: ", op.Name, " after ", previous[op.Client]))
+			add(fmt.Sprint("order: ", op.Name, " after ", last.Name))
 		}
 		if isMade[nameCall(op)] {
 			add("twice: " + op.Name)
 		}
+		if last != nil && nameCall(last) == nameCall(op) {
+			add("twice in a row: " + op.Name)
+		}
 		if op.Outcome == engine.Failed || op.Outcome == engine.Unknown {
 			add(fmt.Sprint("outcome: ", op.Name, " ", op.Outcome))
 		}
-		previous[op.Client], isMade[nameCall(op)] = op.Name, true
+		previous[op.Client], isMade[nameCall(op)] = op, true
 	}
 	for _, i := range narrate.Violations(end) {
 		symptoms["violation: "+end.State().System().Properties()[i].ID] = nil
 	}
 	return symptoms
 }
+
+// Heartbeats take up most steps of some clusters, so a sample is played on until it has enough requests to show the rare
+// ones. A cluster that decides a single value never has that many.
+const (
+	minSampleRequests = 50
+	maxSampleRounds   = 6
+)
 
 var usualSymptoms = map[string]map[string]bool{}
 
@@ -384,6 +411,9 @@ func findUsualSymptoms(t *testing.T, config string) map[string]bool {
 		for seed := range uint64(4) {
 			s := play(t, config, seed+1)
 			forward(s, 900)
+			for n := 0; n < maxSampleRounds && worldOf(s).History().Len() < minSampleRequests; n++ {
+				forward(s, 300)
+			}
 			for symptom := range listSymptoms(s.Timeline.Cursor()) {
 				usualSymptoms[config][symptom] = strings.HasPrefix(symptom, "order") || strings.HasPrefix(symptom, "twice")
 			}
