@@ -33,6 +33,19 @@ const (
 	isOrdered   = "law 9, order"        // a comparison and a closing lead with the same words for the worst finding
 )
 
+func TestNaiveStoreServesWritesUntilItsLastNodeIsDown(t *testing.T) {
+	s := play(t, "naive-quorum", 1)
+	a := &audit{session: s}
+	do(t, s, "crash N2; crash N3")
+	if a.servesNoWrite(s.Timeline.Cursor()) {
+		t.Error("with N1 up: got no write served, want some")
+	}
+	do(t, s, "crash N1")
+	if !a.servesNoWrite(s.Timeline.Cursor()) {
+		t.Error("with all nodes down: got a write served, want none")
+	}
+}
+
 // audit is the judgement of one summary.
 type audit struct {
 	recap.Summary
@@ -267,7 +280,13 @@ func (a *audit) servesNoWrite(p *timeline.Point) bool {
 	if voters := listVoters(w); w.Protocol().Name == "quorum" && len(voters) > 3 {
 		return len(w.Cuts()) > 0 || len(slices.DeleteFunc(voters, w.Up)) >= 2 || !slices.ContainsFunc([]engine.NodeID{"c1", "c2"}, w.Up)
 	}
-	return !slices.ContainsFunc(a.playOn(p, sim.InstructionsAfter(p), true).History().Ops(), func(op *engine.Op) bool {
+
+	later := a.playOn(p, sim.InstructionsAfter(p), true)
+	if w.Protocol().Name == "naive-quorum" { // a put returns even if no node gets it, so only the nodes' work counts
+		isNewRead := func(op *engine.Op) bool { return findByID(w, op.ID) == nil && isSuccess(op) && op.Name == "get" }
+		return later.Facts().Count("kept") == w.Facts().Count("kept") && !slices.ContainsFunc(later.History().Ops(), isNewRead)
+	}
+	return !slices.ContainsFunc(later.History().Ops(), func(op *engine.Op) bool {
 		return findByID(w, op.ID) == nil && op.Outcome == engine.OK && findValue(op) != ""
 	})
 }
