@@ -29,7 +29,7 @@ const (
 
 // scriptedAlgorithm returns the argument of the script's line "show algorithm", unless the user has chosen a view.
 func (c *viewChoices) scriptedAlgorithm(r *runview.Run) string {
-	if !c.isLeftToScript() {
+	if !c.isLeftToScript() || c.hasTextbookDiagram(r) {
 		return ""
 	}
 	return r.ScriptedAlgorithm()
