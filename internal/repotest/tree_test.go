@@ -90,10 +90,17 @@ type moduleFile struct {
 	text []byte
 }
 
-// readModule returns every file of the module, read once.
+// readModule returns every file of the module, read once. It opens them by their absolute paths: go test does not see
+// that TestMain has changed the folder, and would keep a cached result after a file has changed.
 var readModule = sync.OnceValues(func() ([]moduleFile, error) {
+	root, err := os.Getwd()
+	if err != nil {
+		return nil, err
+	}
+
 	var files []moduleFile
-	err := filepath.WalkDir(".", func(name string, d fs.DirEntry, err error) error {
+	tree := os.DirFS(root)
+	err = fs.WalkDir(tree, ".", func(name string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
 			return err
@@ -106,8 +113,8 @@ var readModule = sync.OnceValues(func() ([]moduleFile, error) {
 		case !d.Type().IsRegular():
 			return nil
 		}
-		text, err := os.ReadFile(name)
-		files = append(files, moduleFile{filepath.ToSlash(name), text})
+		text, err := fs.ReadFile(tree, name)
+		files = append(files, moduleFile{name, text})
 		return err
 	})
 	return files, err
