@@ -98,7 +98,7 @@ func (m member) forwardRecords(b records, fx *engine.Effects) member {
 	next := m.successor()
 	if next == "" {
 		fx.Why("end-of-chain", strconv.Itoa(len(m.log)))
-		m = m.commitTo(len(m.log), fx)
+		m = m.commitInChain(len(m.log), fx)
 		fx.Send(m.predecessor(), position{ack: true, epoch: m.conf.epoch, end: len(m.log), incarnation: m.incarnation})
 		return m
 	}
@@ -115,7 +115,17 @@ func (m member) forwardAck(ack position, fx *engine.Effects) member {
 		fx.Why("pass-back", strconv.Itoa(ack.end), string(m.predecessor()), m.log[:end].describeExtent())
 	}
 
-	m = m.commitTo(end, fx)
+	m = m.commitInChain(end, fx)
 	fx.Send(m.predecessor(), position{ack: true, epoch: m.conf.epoch, end: end, incarnation: m.incarnation})
 	return m
+}
+
+// commitInChain commits the records that the whole chain has, unless it has too few members. Like the head, the others
+// must then commit nothing, because a member that has just left may still be elected.
+func (m member) commitInChain(end int, fx *engine.Effects) member {
+	if end > m.committed && m.mustNotCommit() && m.edition.Has(11) {
+		fx.Why("short-chain", m.formatSet(m.conf.inSync), strconv.Itoa(m.minInSync))
+		return m
+	}
+	return m.commitTo(end, fx)
 }

@@ -68,7 +68,7 @@ func (s *settings) blockedLeaders(w *engine.World) []string {
 		if !w.Up(id) || !m.isLeader() || len(m.pending) == 0 {
 			continue
 		}
-		if m.stopBelowMin && m.conf.inSync.Size() < m.minInSync {
+		if m.mustNotCommit() {
 			out = append(out, fmt.Sprintf("%s cannot commit: in sync are %s, but %d are required", id, s.formatSet(m.conf.inSync), m.minInSync))
 		}
 		for _, other := range s.idsOf(m.effectiveISR() &^ m.setOf(id)) {

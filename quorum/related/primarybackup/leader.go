@@ -301,7 +301,7 @@ func (m member) advanceHighWatermark(fx *engine.Effects) member {
 	if to <= m.committed {
 		return m
 	}
-	if m.stopBelowMin && m.conf.inSync.Size() < m.minInSync {
+	if m.mustNotCommit() {
 		fx.Why("stop-below-min", m.formatSet(m.conf.inSync), strconv.Itoa(m.minInSync))
 		return m
 	}
@@ -320,6 +320,9 @@ func (m member) advanceHighWatermark(fx *engine.Effects) member {
 	})
 	return m
 }
+
+// mustNotCommit reports whether too few members are in sync for a record to be committed (KIP-966).
+func (m member) mustNotCommit() bool { return m.stopBelowMin && m.conf.inSync.Size() < m.minInSync }
 
 // effectiveISR returns the members that must have a record before it commits. It includes those
 // that the leader has asked to add, because the authority may already have added them and could
