@@ -208,11 +208,8 @@ func (kv kvStore) appendTo(b []byte) []byte {
 	return b
 }
 
-// hasNoOlderKey reports whether no key under a lock was created before a revision. args is "LOCK
-// REVISION".
-func (kv kvStore) hasNoOlderKey(args string) bool {
-	name, below, _ := strings.Cut(args, " ")
-	n, _ := strconv.Atoi(below)
+// hasNoOlderKey reports whether no key under a lock was created before a revision.
+func (kv kvStore) hasNoOlderKey(name string, revision int) bool {
 	oldest := kv.lockOwner(name).createRevision
-	return oldest == 0 || oldest >= n
+	return oldest == 0 || oldest >= revision
 }

@@ -2,6 +2,7 @@ package raft
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"synod/engine"
@@ -118,12 +119,30 @@ func (s server) addWatch(m clientRequest, fx *engine.Effects) server {
 	return s.answerWatches(fx)
 }
 
+// answerWatches answers the watches whose older keys are gone. A store that has not reached the client's revision, such
+// as that of a new leader, may only seem to lack them.
 func (s server) answerWatches(fx *engine.Effects) server {
 	k, ok := s.state.(kvStore)
 	if !ok {
 		return s
 	}
-	return s.answerPending(fx, func(w pendingRequest) bool { return w.op == opWatch && k.hasNoOlderKey(w.args) })
+
+	return s.answerPending(fx, func(w pendingRequest) bool {
+		if w.op != opWatch {
+			return false
+		}
+
+		name, text, _ := strings.Cut(w.args, " ")
+		revision, _ := strconv.Atoi(text)
+		if !k.hasNoOlderKey(name, revision) {
+			return false
+		}
+		if k.revision < revision && s.edition.Has(11) {
+			fx.Why("watch-ahead", describeRequest(w.id, fx), itoa(k.revision), text)
+			return false
+		}
+		return true
+	})
 }
 
 // sendDeliveries sends each newly assigned queue message to its consumer.
