@@ -39,6 +39,25 @@ func TestLectureDrawsTheDiagramThatItsLessonDescribes(t *testing.T) {
 	}
 }
 
+func TestLectureDrawsTheDiagramOfTheTextThatIsShown(t *testing.T) {
+	present := func(name, text string) *program {
+		return openPresetWith(t, 80, 24, name, Options{Layout: "presenter"}).pressUntil("pgdown", text)
+	}
+
+	present("L22-models", "The table shows").expect("primary S", "[   x=1   ]")
+	present("L21-clocks-2-timestamps", "Does A3 happen before C2?").expect("A3     local").expectNot("[3,0,0]")
+	present("L14-versions", "Here are the two vectors").expect("counter ").expectNot("replica ─")
+	present("L14-versions", "Curry has").expectNot("replica ─").press("pgdown").expect("· right").expectNot("replica ─")
+}
+
+func TestLectureDoesNotRepeatALessonThatEndsOnARewind(t *testing.T) {
+	p := openPresetWith(t, 80, 24, "L22-models", Options{Layout: "presenter"}).pressUntil("pgdown", "runs the model checker")
+	for range 3 {
+		p.press("pgdown").expectAtStep(0)
+	}
+	p.press("pgup").expectAtStep(15)
+}
+
 func TestLectureLeavesTimestampsToTheClass(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "L21-clocks-problems", Options{Layout: "presenter"})
 	for range 6 {

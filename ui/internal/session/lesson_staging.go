@@ -72,9 +72,9 @@ func (st staging) after(e *script.Entry) staging {
 
 // stager remembers the staging at the points of a script.
 type stager struct {
-	last       staging
-	pictures   map[int]staging // by the ID of a visit; nil until the script stages anything
-	highlights map[*script.Entry]string
+	last     staging
+	pictures map[int]staging // by the ID of a visit; nil until the script stages anything
+	entries  map[*script.Entry]staging
 }
 
 // stage notes the effect of a played entry.
@@ -82,10 +82,10 @@ func (l *Lesson) stage(v *rundoc.Visit, e *script.Entry) {
 	st := &l.stager
 	st.last = st.last.after(e)
 	if st.pictures == nil && st.last != (staging{}) {
-		st.pictures, st.highlights = map[int]staging{}, map[*script.Entry]string{}
+		st.pictures, st.entries = map[int]staging{}, map[*script.Entry]staging{}
 	}
 	if st.pictures != nil {
-		st.pictures[v.ID], st.highlights[e] = st.last, st.last.highlight
+		st.pictures[v.ID], st.entries[e] = st.last, st.last
 	}
 }
 
@@ -104,11 +104,15 @@ func (l *Lesson) ScriptedDiagram() (Card, bool) {
 		return Card{}, false
 	}
 
-	st := l.scriptedStaging()
-	if !isTextbookDiagram(st.diagram) {
-		return Card{}, false
+	// A step may have several texts, with a picture for each. The last that has a diagram decides, or else the open question.
+	st, subject := l.scriptedStaging(), ""
+	for _, e := range l.listShownTexts() {
+		if own := l.stager.entries[e]; isTextbookDiagram(own.diagram) || e == l.Question() {
+			st, subject = own, cmp.Or(own.highlight, e.Text)
+		}
 	}
-	return Card{Point: l.session.Timeline.Cursor(), Diagram: st.diagram, Hidden: st.hidden, subject: l.subjectText()}, true
+	card := Card{Point: l.session.Timeline.Cursor(), Diagram: st.diagram, Hidden: st.hidden, subject: subject}
+	return card, isTextbookDiagram(st.diagram)
 }
 
 // scriptedStaging returns what the script asks for at its last step on the way to the cursor. It asks for nothing once
@@ -133,19 +137,23 @@ func (l *Lesson) scriptedStaging() staging {
 
 // Subject returns what the open question is about, or else the last narration or question at the cursor.
 func (l *Lesson) Subject() script.Subject {
-	return script.SubjectOf(l.subjectText(), l.session.Timeline.Cursor().State().System())
+	text := ""
+	for _, e := range l.listShownTexts() {
+		text = cmp.Or(l.stager.entries[e].highlight, e.Text)
+	}
+	return script.SubjectOf(text, l.session.Timeline.Cursor().State().System())
 }
 
-// subjectText returns the text or the highlight line that names the Subject.
-func (l *Lesson) subjectText() string {
-	text, open := "", l.Question()
+// listShownTexts returns the narration and the questions at the cursor, up to the open question.
+func (l *Lesson) listShownTexts() (texts []*script.Entry) {
+	open := l.Question()
 	for _, e := range l.VisibleEntries() {
 		if e.Kind == script.Narrate || e.Kind == script.Ask {
-			text = cmp.Or(l.stager.highlights[e], e.Text)
+			texts = append(texts, e)
 		}
 		if e == open {
 			break
 		}
 	}
-	return text
+	return texts
 }

@@ -491,9 +491,10 @@ func (e *Editor) Forward() {
 }
 
 // FindCursor returns the index of the cursor's stop in a tour, or -1. At a fork, that is the stop from which the tour goes on
-// along the current line.
+// along the current line. After a lesson's last rewind, the line goes on only for review.
 func (e *Editor) FindCursor(t *Tour) int {
-	if next := e.cursor.At.Step + 1; next < len(e.line) {
+	isLastStop := t.HasVisit(e.cursor.Visit) && t.Find(e.cursor.Visit) == len(t.Stops)-1
+	if next := e.cursor.At.Step + 1; next < len(e.line) && !isLastStop {
 		if i := t.Find(e.line[next].Visit); t.HasVisit(e.line[next].Visit) && i > 0 && t.Stops[i-1].At == e.cursor.At {
 			return i - 1
 		}
