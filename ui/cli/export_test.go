@@ -120,3 +120,14 @@ func TestEveryFormatReportsTheOutcome(t *testing.T) {
 		}
 	}
 }
+
+func TestMarkdownOfAnUntitledFileIsHeadedByItsProtocol(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "untitled.synod")
+	if err := os.WriteFile(file, []byte("synod: 1\nprotocol: quorum\n---\ncall c1 put lunch pear\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	if _, page := runMain("export", file, "--format", "md"); !strings.HasPrefix(page, "# Quorum store\n") {
+		t.Errorf("got\n%s\nwant the heading Quorum store", page)
+	}
+}

@@ -2,6 +2,7 @@ package export
 
 import (
 	"bufio"
+	"cmp"
 	"fmt"
 	"io"
 	"strconv"
@@ -110,7 +111,7 @@ func (m *markdownWriter) printf(format string, args ...any) {
 // writeHeader writes the title and the cluster and, for a trimmed run, the chapter that it begins in.
 func (m *markdownWriter) writeHeader(events []script.Event) {
 	head, sys := m.Run.Script.Head, m.Run.Start.System()
-	m.printf("# %s\n\n", m.escapeHeading(head.Title))
+	m.printf("# %s\n\n", m.escapeHeading(cmp.Or(head.Title, sys.Protocol().Title)))
 	if head.Summary != "" {
 		m.printf("%s\n\n", m.escapeText(head.Summary))
 	}
