@@ -47,7 +47,8 @@ func TestLectureDrawsTheDiagramOfTheTextThatIsShown(t *testing.T) {
 	present("L22-models", "The table shows").expect("primary S", "[   x=1   ]")
 	present("L21-clocks-2-timestamps", "Does A3 happen before C2?").expect("A3     local").expectNot("[3,0,0]")
 	present("L14-versions", "Here are the two vectors").expect("counter ").expectNot("replica ─")
-	present("L14-versions", "Curry has").expectNot("replica ─").press("pgdown").expect("· right").expectNot("replica ─")
+	present("L21-clocks", "A2     send m1").expect("A2: send m1.")
+	present("L14-versions", "Curry has").expectNot("replica ─", "pasta").press("pgdown").expect("· right").expectNot("replica ─")
 }
 
 func TestLectureDoesNotRepeatALessonThatEndsOnARewind(t *testing.T) {

@@ -1,6 +1,9 @@
 package runscreen
 
 import (
+	"strings"
+
+	"synod/engine/script"
 	problempicture "synod/ui/internal/feature/solver/picture"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/exhibit"
@@ -24,11 +27,18 @@ func (c *viewChoices) showsTextbookDiagram(r *runview.Run) bool {
 	return c.hasTextbookDiagram(r) && c.isLeftToScript()
 }
 
-// hideTimestamps leaves out the description of the step beside a diagram of bare events. The description has the
-// timestamp that the class is to work out.
-func (p *plan) hideTimestamps(r *runview.Run) {
-	if card, _ := r.Lesson.ScriptedDiagram(); p.mainView == textbookView && card.Diagram == session.DiagramEvents {
-		p.view.ForViewer, p.view.FitsLargeText = true, false
+// fitTextToDiagram leaves out the description of the step where it does not belong beside the diagram. It is not about two
+// compared vectors, and has the timestamp that a diagram of bare events leaves to the class.
+func (p *plan) fitTextToDiagram(r *runview.Run) {
+	card, _ := r.Lesson.ScriptedDiagram()
+	hasBareEvents := card.Diagram == session.DiagramEvents
+	if p.mainView != textbookView || (!hasBareEvents && !strings.HasPrefix(card.Diagram, "compare ")) {
+		return
+	}
+
+	p.view.ForViewer, p.view.FitsLargeText = true, false
+	if events := problempicture.DescribeCard(card); hasBareEvents && len(p.view.Script) == 0 && len(events) > 0 {
+		p.view.Script = []*script.Entry{{Kind: script.Narrate, Text: events[len(events)-1]}}
 	}
 }
 
