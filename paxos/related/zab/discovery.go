@@ -24,6 +24,17 @@ func (p peer) setPeerPhase(i int, ph phase) peer {
 	return p
 }
 
+// closeConnection starts a new connection number if a follower leaves before it is up to date. The leader's answers may
+// still be in flight, and must not pass for those to its next FOLLOWERINFO.
+func (p peer) closeConnection(fx *engine.Effects) peer {
+	isJoining := !p.isLeader() && p.phase > phaseLooking && p.phase < phaseBroadcast
+	if isJoining && p.edition.Has(11) {
+		fx.Why("close-connection", string(p.leader))
+		p.connection++
+	}
+	return p
+}
+
 // onFollowerInfo registers a follower, which starts again from discovery whatever its previous
 // phase.
 func (p peer) onFollowerInfo(from engine.NodeID, m followerInfo, fx *engine.Effects) peer {
@@ -34,10 +45,10 @@ func (p peer) onFollowerInfo(from engine.NodeID, m followerInfo, fx *engine.Effe
 	fx.Why("take-in", string(from), itoa(m.acceptedEpoch))
 	i := p.peers.Index(from)
 	p = p.setPeerPhase(i, phaseJoining)
-	p.acceptedEpochs = slices.Clone(p.acceptedEpochs)
-	p.acceptedEpochs[i] = m.acceptedEpoch
+	p.acceptedEpochs, p.connections = slices.Clone(p.acceptedEpochs), slices.Clone(p.connections)
+	p.acceptedEpochs[i], p.connections[i] = m.acceptedEpoch, m.connection
 	if p.epoch > 0 {
-		fx.Send(from, leaderInfo{p.epoch})
+		fx.Send(from, leaderInfo{p.epoch, m.connection})
 		return p
 	}
 	return p.maybeProposeEpoch(fx)
@@ -55,7 +66,7 @@ func (p peer) maybeProposeEpoch(fx *engine.Effects) peer {
 	fx.Why("new-epoch", itoa(p.epoch), p.peers.Names(joined))
 	for _, i := range joined.Members() {
 		if id := p.peers[i]; id != p.id {
-			fx.Send(id, leaderInfo{p.epoch})
+			fx.Send(id, leaderInfo{p.epoch, p.connections[i]})
 		}
 	}
 	p.phase = phaseAccepting
@@ -69,6 +80,9 @@ func (p peer) onLeaderInfo(from engine.NodeID, m leaderInfo, fx *engine.Effects)
 	switch {
 	case from != p.leader || p.phase != phaseJoining:
 		fx.Why("not-mine", "leaderinfo", string(from), p.describeRole())
+		return p
+	case m.connection != p.connection: // on a FIFO link, all else of that connection precedes the next LEADERINFO
+		fx.Why("old-connection", string(from))
 		return p
 	case m.epoch < p.acceptedEpoch:
 		fx.Why("epoch-too-low", string(from), itoa(m.epoch), itoa(p.acceptedEpoch))

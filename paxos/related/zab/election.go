@@ -138,6 +138,6 @@ func (p peer) startFollowing(leader engine.NodeID, fx *engine.Effects) peer {
 	p.leader, p.phase = leader, phaseJoining
 	fx.Disarm(timerLook)
 	fx.Arm(timerLost)
-	fx.Send(leader, followerInfo{p.acceptedEpoch})
+	fx.Send(leader, followerInfo{p.acceptedEpoch, p.connection})
 	return p
 }

@@ -40,18 +40,26 @@ func (m notification) Text() string {
 }
 
 // followerInfo (FOLLOWERINFO) asks to follow, and carries the sender's accepted epoch.
-type followerInfo struct{ acceptedEpoch int }
+type followerInfo struct{ acceptedEpoch, connection int }
 
-func (followerInfo) Kind() string  { return "followerinfo" }
-func (m followerInfo) Key() string { return strconv.Itoa(m.acceptedEpoch) }
-func (followerInfo) Text() string  { return "" }
+func (followerInfo) Kind() string   { return "followerinfo" }
+func (m followerInfo) Key() string  { return strconv.Itoa(m.acceptedEpoch) }
+func (m followerInfo) Text() string { return formatConnection(m.connection) }
 
-// leaderInfo (LEADERINFO) proposes a new epoch.
-type leaderInfo struct{ epoch int }
+// leaderInfo (LEADERINFO) proposes a new epoch, on the connection of the FOLLOWERINFO that it answers.
+type leaderInfo struct{ epoch, connection int }
 
-func (leaderInfo) Kind() string  { return "leaderinfo" }
-func (m leaderInfo) Key() string { return strconv.Itoa(m.epoch) }
-func (leaderInfo) Text() string  { return "" }
+func (leaderInfo) Kind() string   { return "leaderinfo" }
+func (m leaderInfo) Key() string  { return strconv.Itoa(m.epoch) }
+func (m leaderInfo) Text() string { return formatConnection(m.connection) }
+
+// formatConnection returns "" for a peer's first connection, and "connection 2" for its second.
+func formatConnection(closed int) string {
+	if closed == 0 {
+		return ""
+	}
+	return "connection " + strconv.Itoa(closed+1)
+}
 
 // ackEpoch (ACKEPOCH) accepts an epoch and reports the sender's current epoch and last zxid. If
 // repeated is set, the sender had accepted the epoch before, and does not count towards the quorum.

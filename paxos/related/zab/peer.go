@@ -17,6 +17,7 @@ type peer struct {
 	lastRequests  []writeRequest // durable: the latest request from each client
 	currentEpoch  int            // durable: the epoch of the last leader whose history it adopted
 	flushed       int            // durable: the history length that survives a crash with persist-history off
+	connection    int            // durable: how many connections to a leader it has closed before it was up to date
 	committed     int            // volatile: the number of transactions delivered
 	phase         phase
 	leader        engine.NodeID // itself if it leads; empty while it is looking
@@ -58,6 +59,7 @@ type election struct {
 type leaderState struct {
 	phases         []phase // each peer's progress
 	acceptedEpochs []int   // as reported in FOLLOWERINFO
+	connections    []int   // likewise
 	repeatedAcks   sets.Set
 	lastZxids      []zxid // as reported in ACKEPOCH
 	sent           []int  // length of the history sent during synchronization
@@ -102,6 +104,7 @@ func (c *cluster) newLeaderState(initial phase, epoch int) leaderState {
 	l := leaderState{
 		phases:         make([]phase, n),
 		acceptedEpochs: make([]int, n),
+		connections:    make([]int, n),
 		lastZxids:      make([]zxid, n),
 		sent:           make([]int, n),
 		logged:         make([]int, n),
@@ -193,6 +196,7 @@ func (p peer) abandonedText() string {
 // becomeLooking stops leading or following. Pending client requests are dropped without a reply, so
 // their outcome is unknown.
 func (p peer) becomeLooking(fx *engine.Effects) peer {
+	p = p.closeConnection(fx)
 	p.cancelSessionTimers(fx)
 	p.phase, p.leader, p.leaderState, p.pending, p.watches = phaseLooking, "", leaderState{}, nil, nil
 	p.election = election{round: p.round}
@@ -217,6 +221,7 @@ func (p peer) onCrash(fx *engine.Effects) peer {
 	if !lost {
 		fx.Why("down", p.history.String())
 	}
+	durable.connection = p.closeConnection(fx).connection
 	return durable
 }
 

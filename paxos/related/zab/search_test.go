@@ -50,11 +50,11 @@ func TestEveryRuleIsNeeded(t *testing.T) {
 	exploretest.Table{
 		Protocol: zab.Protocol(), Setup: enginetest.Setup{Network: engine.Fifo}, Rows: []exploretest.Row{
 			{Off: "truncate-unseen", Settings: "begin=looking election=oracle", Start: "p1 logged a@1.1", Before: secondEpoch, Menu: budget(1), Property: "AGREE", Length: 8, Right: 136},
-			{Off: "wait-for-quorum", Settings: "election=oracle", Before: loggedAtLeader + "\nfire p2 lost\nfire p3 lost\ncrash p1", Menu: budget(2), Property: "LEADER-COMPLETE", Length: 8, Right: 232},
-			{Off: "persist-history", Settings: "election=oracle", Before: deliveredAtLeader + "\ncrash p2\ncrash p1\nrestart p2\nfire p3 lost", Menu: budget(2), Property: "LEADER-COMPLETE", Length: 8, Right: 216},
-			{Off: "never-behind", Settings: "election=oracle", Before: deliveredAtLeader + "\ncrash p1\nfire p2 lost\nfire p3 lost", Menu: budget(2), Property: "LEADER-COMPLETE", Length: 8, Right: 216},
+			{Off: "wait-for-quorum", Settings: "election=oracle", Before: loggedAtLeader + "\nfire p2 lost\nfire p3 lost\ncrash p1", Menu: budget(2), Property: "LEADER-COMPLETE", Length: 8, Right: 302},
+			{Off: "persist-history", Settings: "election=oracle", Before: deliveredAtLeader + "\ncrash p2\ncrash p1\nrestart p2\nfire p3 lost", Menu: budget(2), Property: "LEADER-COMPLETE", Length: 8, Right: 278},
+			{Off: "never-behind", Settings: "election=oracle", Before: deliveredAtLeader + "\ncrash p1\nfire p2 lost\nfire p3 lost", Menu: budget(2), Property: "LEADER-COMPLETE", Length: 8, Right: 278},
 			{Off: "never-behind best-history-leads", Before: deliveredAtLeader + "\ncrash p1\nfire p2 lost\nfire p3 lost", Menu: budget(2), Property: "LEADER-COMPLETE", Length: 9, Right: 82},
-			{Off: "wait-for-newleader", Settings: "begin=looking election=oracle", Start: "p1 logged a@1.1", Menu: budget(3), Property: "LEADER-COMPLETE", Length: 5, Right: 116,
+			{Off: "wait-for-newleader", Settings: "begin=looking election=oracle", Start: "p1 logged a@1.1", Menu: budget(3), Property: "LEADER-COMPLETE", Length: 5, Right: 151,
 				Before: "fire p1 look\ndeliver p1>p2\ndeliver p2>p1\ndeliver p1>p2\ndeliver p2>p1\nfire p2 lost\ncrash p1"},
 		}}.Run(t)
 }

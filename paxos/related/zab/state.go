@@ -22,7 +22,9 @@ func (p peer) AppendTo(b []byte) []byte {
 		b = v.appendTo(b)
 	}
 	b = engine.AppendInt(b, int64(len(p.phases)))
+	hasClosed := p.connection > 0
 	for i := range p.phases {
+		hasClosed = hasClosed || p.connections[i] > 0
 		last := p.lastZxids[i]
 		for _, n := range []int{int(p.phases[i]), p.acceptedEpochs[i], last.epoch, last.counter, p.sent[i], p.logged[i]} {
 			b = engine.AppendInt(b, int64(n))
@@ -46,6 +48,12 @@ func (p peer) AppendTo(b []byte) []byte {
 	}
 	if !p.persistHistory {
 		b = engine.AppendInt(b, int64(p.flushed))
+	}
+	if hasClosed { // stored fingerprints have no connections
+		b = engine.AppendInt(b, int64(p.connection))
+		for _, n := range p.connections {
+			b = engine.AppendInt(b, int64(n))
+		}
 	}
 	return b
 }
