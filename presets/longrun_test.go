@@ -61,7 +61,7 @@ var longRunChecksums = map[string]string{
 	"raft-keys":   "502e86a5 f33c313f",
 	"multi-paxos": "7b71d7cb fcd05ae8",
 	"pmmc":        "df3b39eb acaba784",
-	"zab":         "9aa2fd9a 97c9cc35",
+	"zab":         "9aa2fd9a 1da18f82",
 	"journal":     "53fc46a2 f5295dcf",
 	"write-all":   "eeb1db41 e1ad24b7",
 	"quorum-lww":  "e93f275 56c3b994",

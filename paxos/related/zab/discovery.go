@@ -24,11 +24,10 @@ func (p peer) setPeerPhase(i int, ph phase) peer {
 	return p
 }
 
-// closeConnection starts a new connection number if a follower leaves before it is up to date. The leader's answers may
-// still be in flight, and must not pass for those to its next FOLLOWERINFO.
+// closeConnection starts a new connection number if a follower leaves before its FOLLOWERINFO is answered. The answer may
+// still come, and must not pass for that to its next one.
 func (p peer) closeConnection(fx *engine.Effects) peer {
-	isJoining := !p.isLeader() && p.phase > phaseLooking && p.phase < phaseBroadcast
-	if isJoining && p.edition.Has(11) {
+	if !p.isLeader() && p.phase == phaseJoining && p.edition.Has(11) {
 		fx.Why("close-connection", string(p.leader))
 		p.connection++
 	}
@@ -45,12 +44,15 @@ func (p peer) onFollowerInfo(from engine.NodeID, m followerInfo, fx *engine.Effe
 	fx.Why("take-in", string(from), itoa(m.acceptedEpoch))
 	i := p.peers.Index(from)
 	p = p.setPeerPhase(i, phaseJoining)
-	p.acceptedEpochs, p.connections = slices.Clone(p.acceptedEpochs), slices.Clone(p.connections)
-	p.acceptedEpochs[i], p.connections[i] = m.acceptedEpoch, m.connection
+	p.acceptedEpochs = slices.Clone(p.acceptedEpochs)
+	p.acceptedEpochs[i] = m.acceptedEpoch
 	if p.epoch > 0 {
 		fx.Send(from, leaderInfo{p.epoch, m.connection})
 		return p
 	}
+
+	p.connections = slices.Clone(p.connections)
+	p.connections[i] = m.connection
 	return p.maybeProposeEpoch(fx)
 }
 
@@ -69,7 +71,7 @@ func (p peer) maybeProposeEpoch(fx *engine.Effects) peer {
 			fx.Send(id, leaderInfo{p.epoch, p.connections[i]})
 		}
 	}
-	p.phase = phaseAccepting
+	p.phase, p.connections = phaseAccepting, make([]int, len(p.peers))
 	p = p.setPeerPhase(p.peers.Index(p.id), phaseAccepting)
 	return p.maybeStartSync(fx)
 }

@@ -17,7 +17,7 @@ type peer struct {
 	lastRequests  []writeRequest // durable: the latest request from each client
 	currentEpoch  int            // durable: the epoch of the last leader whose history it adopted
 	flushed       int            // durable: the history length that survives a crash with persist-history off
-	connection    int            // durable: how many connections to a leader it has closed before it was up to date
+	connection    int            // durable: how many connections to a leader it has closed before they were answered
 	committed     int            // volatile: the number of transactions delivered
 	phase         phase
 	leader        engine.NodeID // itself if it leads; empty while it is looking
@@ -59,7 +59,7 @@ type election struct {
 type leaderState struct {
 	phases         []phase // each peer's progress
 	acceptedEpochs []int   // as reported in FOLLOWERINFO
-	connections    []int   // likewise
+	connections    []int   // likewise, until it is answered
 	repeatedAcks   sets.Set
 	lastZxids      []zxid // as reported in ACKEPOCH
 	sent           []int  // length of the history sent during synchronization
