@@ -210,6 +210,10 @@ func (m member) updateHeartbeats(before config, fx *engine.Effects) {
 func (m member) takeAssignedRole(before config, fx *engine.Effects) member {
 	isSameEpoch := before.epoch == m.conf.epoch
 	switch {
+	case m.isLeader() && !m.isInSync(m.id) && m.edition.Has(11): // it has restarted, and is named only until its lease ends
+		fx.Why("removed-leader-waits", m.conf.number())
+		m.conf.leader = ""
+		return m.stepDown(fx)
 	case m.isLeader() && isSameEpoch && before.leader == m.id:
 		return m.updateLeaderConfig(before, fx)
 	case m.isLeader():
