@@ -98,6 +98,7 @@ type Config struct {
 	// Edition selects the corrections that are in force. It is not a setting: only a stored run has an earlier one.
 	Edition variant.Edition
 	params  []Param
+	rules   []Rule
 	lookups *lookupChecker // validates the lookups of Build; may be nil
 }
 
@@ -160,6 +161,16 @@ func (c Config) Words(name string) []string {
 func (c Config) On(rule string) bool {
 	c.lookups.checkRule(rule)
 	return !slices.Contains(c.Off, rule)
+}
+
+// Corrections returns the corrected rules that are in force in the configuration's edition.
+func (c Config) Corrections() (inForce variant.Corrections) {
+	for i := range c.rules {
+		if rule := &c.rules[i]; !c.Edition.Has(rule.Corrected) {
+			inForce.Missing = append(inForce.Missing, rule.ID)
+		}
+	}
+	return inForce
 }
 
 // ConfigError is an invalid configuration. Key and Item locate the problem in the header of a file.

@@ -60,7 +60,7 @@ type Rule struct {
 	// from the step in which it refused.
 	Recalls bool
 	// Corrected, if not 0, is the EncodingVersion that introduced the rule as a correction. The protocol
-	// applies the rule only if Config.Edition has that encoding.
+	// applies the rule only if [Config.Corrections] has it.
 	Corrected int
 	// Formerly is a clause on what happened before that correction, for the notice in an older recording.
 	Formerly string

@@ -194,7 +194,7 @@ func (p *Protocol) buildSetup(cfg *Config) (setup Setup, err error) {
 		return setup, cfgErr
 	}
 	defer v.recoverPanic(&err, "Build")
-	cfg.params, cfg.lookups = p.Params, &lookupChecker{validator: v, protocol: p}
+	cfg.params, cfg.rules, cfg.lookups = p.Params, p.Rules, &lookupChecker{validator: v, protocol: p}
 	lines := cfg.Start
 	byID := prose.FormatEach(lines, func(line string) string { return p.startLineByID(line, cfg.Names) })
 	acks, rest := splitAcknowledged(byID)

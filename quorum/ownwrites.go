@@ -18,7 +18,9 @@ import (
 // starts a new counter (riak_kv_vnode, maybe_new_key_epoch). That would add a column to every vector on the screen.
 
 // keepsOwnWrites reports whether a coordinator's counter is part of the versions that it creates.
-func (r replica) keepsOwnWrites() bool { return r.Scheme.Counts() && r.Edition.Has(11) }
+func (r replica) keepsOwnWrites() bool {
+	return r.Scheme.Counts() && r.Corrections.Has("merge-own-write")
+}
 
 // rememberOwnWrites notes an entry that has been handed off, if this node has written to it.
 func (r replica) rememberOwnWrites(e entry, fx *engine.Effects) replica {

@@ -2,7 +2,11 @@
 // [Edition], a [Mutation] plants a bug, and a rule has other sentences [Instead] when a guarantee is missing.
 package variant
 
-import "synod/internal/prose/ranked"
+import (
+	"slices"
+
+	"synod/internal/prose/ranked"
+)
 
 // EncodingVersion is incremented whenever fingerprints change, because states are encoded
 // differently or a protocol's rule was corrected. Recordings and links store it. One with a lower
@@ -22,6 +26,15 @@ func (e Edition) Has(encoding int) bool { return e.Encoding == 0 || e.Encoding >
 
 // IsCurrent reports whether every correction is in force.
 func (e Edition) IsCurrent() bool { return e.Has(EncodingVersion) }
+
+// Corrections tells a protocol's handlers which corrected rules are in force. A rule declares its encoding once, with
+// the line "corrected:", and a handler asks for it by its ID. The zero value has every correction.
+type Corrections struct {
+	Missing []string // the IDs of the rules that were corrected after the run's [Edition]
+}
+
+// Has reports whether the corrected rule with the given ID is in force.
+func (c Corrections) Has(rule string) bool { return !slices.Contains(c.Missing, rule) }
 
 // Mutation replaces one value that a protocol computes with an expression, to plant a bug for which
 // there is no rule switch. The protocol's Build compiles it, and reports a mistake as a

@@ -64,7 +64,7 @@ func (a acceptor) onBarredPrepare(from engine.NodeID, m prepare, now int64, fx *
 
 // mayAskForRelease reports whether only a lease of the server on the same host bars a promise of ballot n.
 func (a acceptor) mayAskForRelease(n ballot.Ballot) bool {
-	return a.c.shareHosts && a.grant.to == a.server && a.promised.Less(n) && a.c.edition.Has(11)
+	return a.c.shareHosts && a.grant.to == a.server && a.promised.Less(n) && a.c.corrections.Has("release-lease")
 }
 
 // onRelease gives up the server's lease and its ballot, unless it leads.
@@ -131,7 +131,7 @@ func (s server) countGrant(from engine.NodeID) server {
 // countPromiseAsGrant counts the grant that comes with a promise, but only during the election. A later promise, from
 // a new voter, may be older than the current round of grants, and its lease may have expired.
 func (s server) countPromiseAsGrant(from engine.NodeID, fx *engine.Effects) server {
-	if s.c.leases && s.phase == leading && s.c.edition.Has(10) {
+	if s.c.leases && s.phase == leading && s.c.corrections.Has("promise-is-no-grant") {
 		fx.Why("promise-is-no-grant", string(from))
 		return s
 	}

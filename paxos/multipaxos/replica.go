@@ -28,7 +28,7 @@ func (s server) onDecide(from engine.NodeID, m decide, fx *engine.Effects) serve
 
 	// Acceptors take the commit index to mean that this ballot's proposals below it are chosen.
 	isContradicted := func(p proposal) bool { return p.slot == m.Slot && p.value != m.Value }
-	if s.c.commitIndex && slices.ContainsFunc(s.proposals, isContradicted) && s.c.edition.Has(10) {
+	if s.c.commitIndex && slices.ContainsFunc(s.proposals, isContradicted) && s.c.corrections.Has("proposal-lost") {
 		fx.Why("proposal-lost", strconv.Itoa(m.Slot), stripRequestID(m.Value), s.tried.String())
 		s = s.stepDown(fx)
 	}
@@ -153,7 +153,7 @@ func (s server) maybeNackHeartbeat(from engine.NodeID, n ballot.Ballot, fx *engi
 		successor = s.tried
 	}
 
-	if s.c.nacks && n.Less(successor) && s.c.edition.Has(11) {
+	if s.c.nacks && n.Less(successor) && s.c.corrections.Has("nack-heartbeat") {
 		fx.Why("nack-heartbeat", string(from), successor.String())
 		fx.Send(from, nack{n, successor})
 	}

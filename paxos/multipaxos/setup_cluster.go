@@ -29,7 +29,7 @@ type cluster struct {
 	window        int  // α: how many slots may be in progress
 	fillWithNoOps bool // fill gaps with no-ops even if commands are queued
 	sendDecides   bool // the leader broadcasts each decision
-	edition       variant.Edition
+	corrections   variant.Corrections
 	commitIndex   bool  // the leader sends a commit index with each Accept
 	timeout       int64 // election timeout in ticks; 0 means that the timer may fire at any time
 
@@ -57,7 +57,7 @@ func newCluster(cfg engine.Config) (*cluster, error) {
 		window:        cfg.Int("window"),
 		fillWithNoOps: cfg.Word("gaps") == "no-op",
 		sendDecides:   cfg.Word("commit") == "decide",
-		edition:       cfg.Edition,
+		corrections:   cfg.Corrections(),
 		commitIndex:   cfg.Word("commit") == "index",
 		timeout:       int64(cfg.Int("timeout")),
 		leases:        cfg.Word("reads") == "lease",

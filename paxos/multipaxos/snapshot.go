@@ -72,7 +72,7 @@ func (s server) onSnapshot(from engine.NodeID, m snapshot, fx *engine.Effects) s
 
 	// A snapshot does not show which values were chosen, so it may contradict a proposal; see onDecide.
 	isCovered := func(p proposal) bool { return p.slot <= m.UpTo }
-	if s.c.commitIndex && slices.ContainsFunc(s.proposals, isCovered) && s.c.edition.Has(10) {
+	if s.c.commitIndex && slices.ContainsFunc(s.proposals, isCovered) && s.c.corrections.Has("proposal-covered") {
 		fx.Why("proposal-covered", strconv.Itoa(s.proposals[0].slot), s.tried.String())
 		s = s.stepDown(fx)
 	}

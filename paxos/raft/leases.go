@@ -137,7 +137,7 @@ func (s server) answerWatches(fx *engine.Effects) server {
 		if !k.hasNoOlderKey(name, revision) {
 			return false
 		}
-		if k.revision < revision && s.edition.Has(11) {
+		if k.revision < revision && s.corrections.Has("watch-ahead") {
 			fx.Why("watch-ahead", describeRequest(w.id, fx), itoa(k.revision), text)
 			return false
 		}

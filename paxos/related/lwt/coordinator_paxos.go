@@ -74,7 +74,7 @@ func (co coordinator) mergeInProgress(v Vote, fx *engine.Effects) Vote {
 func (co coordinator) noteHiddenUpdate(report Vote, fx *engine.Effects) coordinator {
 	maySkipProposal := co.c.version2 && co.c.eachVoter && co.writePromise == Ballot{}
 	isInProgress := report.Value != Empty && co.latestCommit.Ballot.Less(report.Ballot)
-	if maySkipProposal && isInProgress && co.accepted.Value == Empty && co.c.edition.Has(10) {
+	if maySkipProposal && isInProgress && co.accepted.Value == Empty && co.c.corrections.Has("hidden-update") {
 		fx.Why("hidden-update", report.Value, report.Ballot.String(), co.accepted.Ballot.String())
 		co.writePromise = report.Ballot
 	}

@@ -31,7 +31,7 @@ type cluster struct {
 	coordinators, replicas members.Group
 	quorum                 sets.System
 	version2               bool // use version 2 of the protocol
-	edition                variant.Edition
+	corrections            variant.Corrections
 	awaitCommit            bool // the client's response waits for the commit
 	onlyQuorum             bool // a coordinator contacts one quorum, which rotates by round
 	// Rules that can be switched off; see rules.txt.
@@ -44,7 +44,7 @@ func newCluster(cfg engine.Config) (*cluster, error) {
 		coordinators:       members.Named("X", cfg.Int("coordinators")),
 		replicas:           members.Named("R", cfg.Int("replicas")),
 		version2:           cfg.Word("version") == "v2",
-		edition:            cfg.Edition,
+		corrections:        cfg.Corrections(),
 		awaitCommit:        cfg.Word("commit") == "quorum",
 		onlyQuorum:         cfg.Word("contact") == "quorum",
 		checkPromise:       cfg.On("check-promise"),

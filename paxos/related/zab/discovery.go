@@ -27,7 +27,7 @@ func (p peer) setPeerPhase(i int, ph phase) peer {
 // closeConnection starts a new connection number if a follower leaves before its FOLLOWERINFO is answered. The answer may
 // still come, and must not pass for that to its next one.
 func (p peer) closeConnection(fx *engine.Effects) peer {
-	if !p.isLeader() && p.phase == phaseJoining && p.edition.Has(11) {
+	if !p.isLeader() && p.phase == phaseJoining && p.corrections.Has("close-connection") {
 		fx.Why("close-connection", string(p.leader))
 		p.connection++
 	}

@@ -21,7 +21,7 @@ type cluster struct {
 	hasTree          bool   // servers keep a data tree, and clients take locks
 	resource         bool   // there is a resource that the lock protects
 	committedLog     int    // how many recent transactions the leader keeps in memory
-	edition          variant.Edition
+	corrections      variant.Corrections
 }
 
 // switches records which rules are on. Each field is named after the rule's ID in rules.txt, which
@@ -77,7 +77,7 @@ func newCluster(cfg engine.Config) *cluster {
 		committedLog: cfg.Int("committed-log"),
 		hasTree:      cfg.Bool("tree"),
 		resource:     cfg.Bool("resource"),
-		edition:      cfg.Edition,
+		corrections:  cfg.Corrections(),
 	}
 }
 

@@ -165,7 +165,7 @@ func (a authority) setInSync(inSync set, fx *engine.Effects) authority {
 // an ack speaks for all later members, so one from another chain must be fenced. So do in-place writes: a removed
 // member copies the log again, and a write that was under way would leave a gap in it.
 func (s *settings) changeStartsEpoch() bool {
-	return s.epochPerChange || (s.chain && s.edition.Has(10)) || (s.inPlace && s.edition.Has(11))
+	return s.epochPerChange || (s.chain && s.corrections.Has("new-chain")) || (s.inPlace && s.corrections.Has("new-copies"))
 }
 
 // announceConfig sends the configuration to all members or, if stale copies are deleted, only to
@@ -213,7 +213,7 @@ func (a authority) onHeartbeat(from engine.NodeID, m heartbeat, now int64, fx *e
 		return a.admitStale(from, m, fx)
 	case a.conf.inSync&a.setOf(from) == 0 && a.deleteStale:
 		return a.onOutOfSyncHeartbeat(from, m, now, fx)
-	case a.conf.inSync&a.setOf(from) == 0 && from == a.conf.leader && a.edition.Has(11): // it has restarted within its lease
+	case a.conf.inSync&a.setOf(from) == 0 && from == a.conf.leader && a.corrections.Has("replace-removed-leader"): // it has restarted within its lease
 		fx.Why("replace-removed-leader", string(from))
 		a = a.replaceLeader(now, fx)
 	case a.conf.inSync&a.setOf(from) == 0:
@@ -287,7 +287,7 @@ func (a authority) markAlive(id engine.NodeID, fx *engine.Effects) authority {
 // renewLease extends the leader's lease. It lets the lease expire if a member in sync is lost, because only the
 // next lease can leave that member out. A steady authority then grants that lease without waiting for a client.
 func (a authority) renewLease(now int64, fx *engine.Effects) authority {
-	if lost := a.conf.inSync & a.lost; lost != 0 && a.epochPerChange && a.edition.Has(7) {
+	if lost := a.conf.inSync & a.lost; lost != 0 && a.epochPerChange && a.corrections.Has("let-expire") {
 		if a.isSteady && a.leaseExpired(now) {
 			return a.onLeaseExpired(now, fx)
 		}

@@ -85,7 +85,7 @@ func (m member) resumeReplication(fx *engine.Effects) {
 // commit them, and acknowledge their offsets.
 func (m member) truncateBeyondHead(b records, fx *engine.Effects) member {
 	end := b.from + len(b.log)
-	if end >= len(m.log) || m.log[end].epoch >= b.epoch || !m.edition.Has(10) {
+	if end >= len(m.log) || m.log[end].epoch >= b.epoch || !m.corrections.Has("cut-beyond-head") {
 		return m
 	}
 	fx.Why("cut-beyond-head", string(m.conf.leader), m.log[end:].String())
@@ -123,7 +123,7 @@ func (m member) forwardAck(ack position, fx *engine.Effects) member {
 // commitInChain commits the records that the whole chain has, unless it has too few members. Like the head, the others
 // must then commit nothing, because a member that has just left may still be elected.
 func (m member) commitInChain(end int, fx *engine.Effects) member {
-	if end > m.committed && m.mustNotCommit() && m.edition.Has(11) {
+	if end > m.committed && m.mustNotCommit() && m.corrections.Has("short-chain") {
 		fx.Why("short-chain", m.formatSet(m.conf.inSync), strconv.Itoa(m.minInSync))
 		return m
 	}

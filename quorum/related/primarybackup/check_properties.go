@@ -221,8 +221,8 @@ func checkCommittedPrefix(id engine.NodeID, before, after engine.Node) engine.Ve
 	}
 
 	now := after.(member)
-	hasLostCopy := now.epoch == 0                                               // the epoch is stored with the copy, and starts at 1
-	hasDiscardedCopy := now.inPlace && len(now.log) == 0 && now.edition.Has(11) // as a stale copy in GFS is deleted
+	hasLostCopy := now.epoch == 0                                                             // the epoch is stored with the copy, and starts at 1
+	hasDiscardedCopy := now.inPlace && len(now.log) == 0 && now.corrections.Has("new-copies") // as a stale copy in GFS is deleted
 	if hasLostCopy || hasDiscardedCopy {
 		return engine.Verdict{State: engine.Untested}
 	}

@@ -123,7 +123,7 @@ func (a authority) eligibleAfter(inSync set, fx *engine.Effects) set {
 	}
 
 	// If the ISR is empty, its last member has restarted, and evictRestarted rules that one out.
-	if (a.deleteStale || a.wipeStale) && removed != 0 && inSync != 0 && a.edition.Has(10) {
+	if (a.deleteStale || a.wipeStale) && removed != 0 && inSync != 0 && a.corrections.Has("not-eligible") {
 		fx.Why("not-eligible", a.formatSet(removed))
 		return 0
 	}

@@ -20,7 +20,7 @@ func (m member) becomeFollower(fx *engine.Effects) member {
 	// A chain (HDFS) and in-place writes (GFS) compare no logs: they recognize a stale copy by its epoch. They send records
 	// only to the members in sync, so any other has to fetch them.
 	servesOnlyInSync := m.chain || m.inPlace
-	if servesOnlyInSync && (m.isInSync(m.id) || !m.edition.Has(11)) {
+	if servesOnlyInSync && (m.isInSync(m.id) || !m.corrections.Has("fetch-to-rejoin")) {
 		fx.Why("follow-as-is", string(m.conf.leader), m.conf.number(), m.log.String(), strconv.Itoa(m.conf.epoch))
 		m.aligned = true
 		return m

@@ -96,7 +96,7 @@ func (m member) onFollowerProgress(follower engine.NodeID, report position, fx *
 	}
 
 	// If the leader noted this report, its request to add the follower would vouch for the new incarnation.
-	if m.hasJoinerLostRecords(follower, report) && m.edition.Has(10) {
+	if m.hasJoinerLostRecords(follower, report) && m.corrections.Has("joiner-restarted") {
 		fx.Why("joiner-restarted", string(follower))
 		return m.withdrawJoin(follower, fx)
 	}
@@ -198,7 +198,7 @@ func (m member) hasAllCommitted(id engine.NodeID) bool {
 // needsWholeCopy reports whether a member joins only with the leader's whole log. With in-place writes, any record may
 // be acknowledged. In a chain, the tail may have committed any.
 func (s *settings) needsWholeCopy() bool {
-	return s.inPlace || (s.chain && (s.isSteady || s.edition.Has(11)))
+	return s.inPlace || (s.chain && (s.isSteady || s.corrections.Has("wait-for-joiner")))
 }
 
 // isCaughtUp reports whether a member may join the ISR.

@@ -210,7 +210,7 @@ func (m member) updateHeartbeats(before config, fx *engine.Effects) {
 func (m member) takeAssignedRole(before config, fx *engine.Effects) member {
 	isSameEpoch := before.epoch == m.conf.epoch
 	switch {
-	case m.isLeader() && !m.isInSync(m.id) && m.edition.Has(11): // it has restarted, and is named only until its lease ends
+	case m.isLeader() && !m.isInSync(m.id) && m.corrections.Has("removed-leader-waits"): // it has restarted, and is named only until its lease ends
 		fx.Why("removed-leader-waits", m.conf.number())
 		m.conf.leader = ""
 		return m.stepDown(fx)

@@ -175,5 +175,5 @@ func (m member) readRefusal(req clientRead, now int64) string {
 // promisesFreshReads reports whether a read must return every acknowledged record. A new leader then has to commit the
 // records that it has inherited first, because its high watermark may lag behind its predecessor's.
 func (s *settings) promisesFreshReads() bool {
-	return s.lease > 0 && !s.followerReads && !s.inPlace && s.edition.Has(10)
+	return s.lease > 0 && !s.followerReads && !s.inPlace && s.corrections.Has("commit-before-read")
 }

@@ -31,7 +31,7 @@ type settings struct {
 	replacement    string // when a lost replica is replaced
 	followerReads  bool   // followers also serve reads
 	lease          int64  // the lease duration in ticks; 0 disables leases
-	edition        variant.Edition
+	corrections    variant.Corrections
 	isSteady       bool // clients resend unacknowledged appends, and records have origins
 	isFile         bool // a steady HDFS or GFS: it shows a file, and idle timers rest
 }
@@ -87,11 +87,11 @@ func newSettings(cfg engine.Config) (*settings, error) {
 		replacement:    cfg.Word("replacement"),
 		followerReads:  cfg.Word("reads") == "any",
 		lease:          int64(cfg.Int("lease")),
-		edition:        cfg.Edition,
+		corrections:    cfg.Corrections(),
 		isSteady:       cfg.Bool("steady"),
 		isFile:         cfg.Bool("steady") && cfg.Word("stale") == "delete",
 	}
-	if s.inPlace && !s.deleteStale && s.edition.Has(11) { // such copies may differ anywhere, so none is a prefix of the leader's
+	if s.inPlace && !s.deleteStale && s.corrections.Has("new-copies") { // such copies may differ anywhere, so none is a prefix of the leader's
 		s.wipeStale = true
 	}
 	if s.copies == 0 {

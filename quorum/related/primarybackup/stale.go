@@ -17,7 +17,7 @@ func (a authority) onOutOfSyncHeartbeat(from engine.NodeID, m heartbeat, now int
 		fx.Why("copy-current", string(from), strconv.Itoa(m.epoch))
 		a.recordJoin(from, m.epoch, fx)
 		return a.setInSync(a.conf.inSync|a.setOf(from), fx)
-	case from == a.conf.leader && a.edition.Has(10): // it has restarted within its lease, and may be elected again
+	case from == a.conf.leader && a.corrections.Has("keep-leader-copy"): // it has restarted within its lease, and may be elected again
 		fx.Why("keep-leader-copy", string(from))
 		return a.replaceLeader(now, fx)
 	case m.epoch == 0:
@@ -34,7 +34,7 @@ func (a authority) onOutOfSyncHeartbeat(from engine.NodeID, m heartbeat, now int
 
 // maybeReplicateTo tells a member without a copy to make one, if copies are missing and it is the first spare.
 func (a authority) maybeReplicateTo(id engine.NodeID, fx *engine.Effects) {
-	lacksCopies := a.conf.inSync.Size() < a.copies && a.replacement != "never" && a.edition.Has(7)
+	lacksCopies := a.conf.inSync.Size() < a.copies && a.replacement != "never" && a.corrections.Has("re-replicate")
 	if lacksCopies && a.conf.leader != "" && id == a.firstOf(a.spares()) {
 		fx.Why("re-replicate", string(id), strconv.Itoa(a.conf.inSync.Size()), strconv.Itoa(a.copies), string(a.conf.leader))
 		a.sendConfig(id, fx)
@@ -118,7 +118,7 @@ func (m member) joinAsNewReplica(before config, fx *engine.Effects) member {
 	}
 
 	// An unfinished copy may end in records that the leader of this epoch lacks.
-	if len(m.log) > 0 && before.epoch != conf.epoch && m.edition.Has(7) {
+	if len(m.log) > 0 && before.epoch != conf.epoch && m.corrections.Has("copy-again") {
 		fx.Why("copy-again", m.log.String(), strconv.Itoa(conf.epoch))
 		m = m.withLog(nil)
 		m.flushed, m.committed = 0, 0
