@@ -11,7 +11,7 @@ import (
 // EncodingVersion is incremented whenever fingerprints change, because states are encoded
 // differently or a protocol's rule was corrected. Recordings and links store it. One with a lower
 // version keeps its [Edition] of the rules if it needs to. One with a higher version cannot be compared.
-const EncodingVersion = 11
+const EncodingVersion = 12
 
 // Edition is the rules of all protocols as they were at one [EncodingVersion]. A stored run that a later correction
 // would change keeps its edition. The zero value has every correction, and is that of every new run.
