@@ -78,7 +78,7 @@ func (w *World) resolveAssume(c Choice) (Choice, error) {
 		}
 		return m.Choice(Assume), nil
 	}
-	_, err := w.sys.buildAssumedSetup(c)
+	_, err := w.sys.buildAssumedSetup(c, w)
 	return c, err
 }
 
@@ -88,14 +88,14 @@ func (sys *System) checkAssume(c Choice) error {
 	if c.Late() {
 		return sys.checkMessage(c)
 	}
-	_, err := sys.buildAssumedSetup(c)
+	_, err := sys.buildAssumedSetup(c, nil)
 	return err
 }
 
-// buildAssumedSetup builds the protocol again with the assumption's start lines.
-func (sys *System) buildAssumedSetup(c Choice) (setup Setup, err error) {
+// buildAssumedSetup builds the protocol again with the assumption's start lines. w may be nil.
+func (sys *System) buildAssumedSetup(c Choice, w *World) (setup Setup, err error) {
 	cfg := sys.cfg
-	cfg.Start = nil
+	cfg.Start, cfg.AssumedIn = nil, w
 	if c.Key != Wiped {
 		for line := range strings.SplitSeq(c.Key, strings.TrimSpace(startLineSeparator)) {
 			cfg.Start = append(cfg.Start, string(c.From)+" "+strings.TrimSpace(line))
@@ -122,19 +122,35 @@ func (s *Step) applyAssume(c Choice) error {
 		}
 		return err
 	}
-	setup, err := s.From.sys.buildAssumedSetup(c)
+	setup, err := s.From.sys.buildAssumedSetup(c, s.From)
 	if err != nil {
 		return err
 	}
 	s.advanceClocksPast(max(setup.Stamped, s.From.sys.setup.Stamped))
 	if c.Key == Wiped {
 		s.wipeHost(&setup, s.From.sys.HostIndex(c.From))
-		return nil
+	} else {
+		s.replaceNode(&setup, s.From.sys.byNode[c.From])
+		s.recorded = append(s.recorded, setup.Facts...)
+		s.history = s.history.withAssumedValues(&setup)
 	}
-	s.replaceNode(&setup, s.From.sys.byNode[c.From])
-	s.recorded = append(s.recorded, setup.Facts...)
-	s.history = s.history.withAssumedValues(&setup)
+	s.adaptNodes(&setup)
 	return nil
+}
+
+// adaptNodes applies [Setup.Adapt] to every node.
+func (s *Step) adaptNodes(setup *Setup) {
+	if setup.Adapt == nil {
+		return
+	}
+	for n, spec := range s.From.sys.nodes {
+		s.fx.reset(spec.ID)
+		sl := s.currentSlot(n)
+		if adapted := setup.Adapt(s.From.slots[n].node, sl.node, &s.fx); adapted != nil {
+			sl.node = adapted
+			s.setSlot(n, sl)
+		}
+	}
 }
 
 // advanceClocksPast advances all clocks by the same amount until each reads more than stamped,

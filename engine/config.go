@@ -97,9 +97,11 @@ type Config struct {
 	Mutations []variant.Mutation
 	// Edition selects the corrections that are in force. It is not a setting: only a stored run has an earlier one.
 	Edition variant.Edition
-	params  []Param
-	rules   []Rule
-	lookups *lookupChecker // validates the lookups of Build; may be nil
+	// AssumedIn is the state in which the lines of Start are assumed, or nil if they describe the initial state.
+	AssumedIn *World
+	params    []Param
+	rules     []Rule
+	lookups   *lookupChecker // validates the lookups of Build; may be nil
 }
 
 // Int returns the value of an Int parameter.

@@ -133,6 +133,9 @@ func (p *Protocol) NodeName(id NodeID) string {
 			}
 		}
 	}
+	if earlier, isPrimed := strings.CutSuffix(string(id), "'"); isPrimed { // a node's later identity in a version vector
+		return p.NodeName(NodeID(earlier)) + "'"
+	}
 	return string(id)
 }
 

@@ -105,6 +105,10 @@ type Setup struct {
 	// Stamped is the highest timestamp in the initial state. All clocks start at Stamped-1, as if
 	// the node that issued it had also issued the previous one.
 	Stamped int64
+	// Adapt, if set, is called for every node after an assumption that was built as this setup, with the node's state
+	// before and after it. It returns a state that is consistent with the assumption, or nil to keep after. Of the
+	// effects, only the rules count.
+	Adapt func(before, after Node, fx *Effects) Node
 	// Unlike lists the roles for which Role.Alike and Role.Sink do not apply in this configuration.
 	Unlike []string
 	// AlikeRoutes declares that the nodes of CallSpec.Via differ only in their names in the initial

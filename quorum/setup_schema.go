@@ -12,6 +12,7 @@ func schema() engine.Schema {
 			"replica": {
 				"{key}": engine.AnyText, "{key} {text}": engine.AnyText, "{op}": engine.AnyText, "store": "-",
 				"issued": engine.Number, "down": engine.AnyText, "ring": engine.AnyText, "moving": engine.AnyText,
+				"writes-as": engine.AnyText,
 			},
 		},
 		FactKeys: map[string]engine.Form{

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"synod/engine"
 )
@@ -26,6 +27,20 @@ func (d Dot) isAfter(o Dot) bool {
 	return cmp.Or(cmp.Compare(d.Count, o.Count), cmp.Compare(d.Node, o.Node)) > 0
 }
 
+// prime marks each new identity of a node.
+const prime = "'"
+
+// Identity returns the name under which a node counts its writes once it has lost its counters that many times:
+// dev2, then dev2', then with two primes.
+func Identity(node engine.NodeID, losses int) engine.NodeID {
+	return node + engine.NodeID(strings.Repeat(prime, losses))
+}
+
+// NodeOf returns the node that writes under an identity.
+func NodeOf(identity engine.NodeID) engine.NodeID {
+	return engine.NodeID(strings.TrimRight(string(identity), prime))
+}
+
 // Vector is a version vector: for each node, the number of its writes in a version's causal past.
 // It is sorted by node and has no zero entries.
 //
@@ -40,6 +55,16 @@ func (v Vector) At(n engine.NodeID) int {
 		}
 	}
 	return 0
+}
+
+// latestOf returns the counter of the latest identity of a node that v has, or else a zero counter.
+func (v Vector) latestOf(node engine.NodeID) Dot {
+	for _, d := range slices.Backward(v) { // a later identity sorts last
+		if NodeOf(d.Node) == node {
+			return d
+		}
+	}
+	return Dot{Node: node}
 }
 
 // Covers reports whether v includes the write d.

@@ -23,6 +23,9 @@ func (r Replica) Fields() []engine.Field {
 	if len(fields) == 0 {
 		fields = append(fields, engine.Field{ID: "store", Text: "-", Durable: true})
 	}
+	if r.CounterLosses > 0 {
+		fields = append(fields, engine.Field{ID: "writes-as", Text: string(r.Writer()), Durable: true})
+	}
 	if r.Stamps() {
 		fields = append(fields, engine.Field{ID: "issued", Text: strconv.Itoa(r.Issued), Durable: true})
 	}

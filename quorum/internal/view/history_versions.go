@@ -33,7 +33,7 @@ func (c *keyChart) versions() *chart.Chart {
 	title := chart.Say(chart.Strong, "versions of "+c.key)
 	g := &chart.Graph{Title: chart.Forms{title}}
 	if !c.HasSparseVectors() {
-		g.Title = append(g.Title, title.And(chart.Faint, "["+prose.JoinFunc(c.Writers, " ", c.name)+"]"))
+		g.Title = append(g.Title, title.And(chart.Faint, "["+prose.JoinFunc(c.listWriters(nil), " ", c.name)+"]"))
 	}
 	if c.Viewer != "" {
 		shown = slices.DeleteFunc(shown, func(v *evidence.WrittenVersion) bool { return !slices.Contains(c.holders(v), engine.NodeID(c.Viewer)) })
@@ -235,7 +235,8 @@ func (c *keyChart) formatVector(v version.Vector, starred []engine.NodeID, named
 
 // listWriters returns the nodes whose counters are displayed for a vector.
 func (c *keyChart) listWriters(v version.Vector) []engine.NodeID {
-	return slices.DeleteFunc(slices.Clone(c.Writers), func(id engine.NodeID) bool { return c.HasSparseVectors() && v.At(id) == 0 })
+	writers := slices.Concat(c.Writers, c.lineage.NewIdentities)
+	return slices.DeleteFunc(writers, func(id engine.NodeID) bool { return c.HasSparseVectors() && v.At(id) == 0 })
 }
 
 func formatCounter(v version.Vector, starred []engine.NodeID, id engine.NodeID) string {
