@@ -218,8 +218,10 @@ func (a authority) onHeartbeat(from engine.NodeID, m heartbeat, now int64, fx *e
 		a = a.replaceLeader(now, fx)
 	case a.conf.inSync&a.setOf(from) == 0:
 		fx.Why("stale-stays-out", string(from), strconv.Itoa(m.epoch), a.formatSet(a.conf.inSync))
+	case from == a.conf.leader && a.lease > 0 && !a.letsLeaseExpire():
+		return a.renewLease(m, now, fx)
 	case from == a.conf.leader && a.lease > 0:
-		a = a.renewLease(now, fx)
+		a = a.withholdRenewal(now, fx)
 	default:
 		fx.Why("heartbeat", string(from), strconv.Itoa(m.epoch))
 	}
@@ -242,6 +244,10 @@ func (a authority) onMemberRestarted(from engine.NodeID, m heartbeat, now int64,
 	case a.conf.leader != "" && a.conf.inSync&a.setOf(from) != 0 && a.trustsRestarted(m.epoch):
 		fx.Why("heartbeat", string(from), strconv.Itoa(m.epoch))
 	case electable && a.eligibleLeaders:
+		fx.Why("distrust", string(from), a.formatSet((a.conf.inSync|a.eligible)&^a.setOf(from)))
+		return a.evictRestarted(from, now, fx)
+	case a.reportsLostCopy(from, m):
+		fx.Why("copy-vanished", string(from))
 		return a.evictRestarted(from, now, fx)
 	case a.conf.leader == "":
 		fx.Why("found-leaderless", string(from))
@@ -281,22 +287,6 @@ func (a authority) markAlive(id engine.NodeID, fx *engine.Effects) authority {
 	if a.conf.leader == id {
 		fx.Disarm(expireTimer)
 	}
-	return a
-}
-
-// renewLease extends the leader's lease. It lets the lease expire if a member in sync is lost, because only the
-// next lease can leave that member out. A steady authority then grants that lease without waiting for a client.
-func (a authority) renewLease(now int64, fx *engine.Effects) authority {
-	if lost := a.conf.inSync & a.lost; lost != 0 && a.epochPerChange && a.corrections.Has("let-expire") {
-		if a.isSteady && a.leaseExpired(now) {
-			return a.onLeaseExpired(now, fx)
-		}
-		fx.Why("let-expire", string(a.conf.leader), a.formatSet(lost))
-		return a
-	}
-
-	a.conf.leaseExpiry = max(a.conf.leaseExpiry, now+a.lease)
-	fx.Why("renew", string(a.conf.leader), strconv.FormatInt(a.conf.leaseExpiry, 10))
 	return a
 }
 

@@ -36,5 +36,5 @@
 //
 // The authority is in authority.go and election.go. A member's state is in member.go, its
 // two roles in leader.go and follower.go, and its client API in serve.go. chain.go,
-// inplace.go, partition.go and stale.go hold the variants.
+// inplace.go, lease.go, partition.go and stale.go hold the variants.
 package primarybackup

@@ -134,7 +134,6 @@ func (a authority) eligibleAfter(inSync set, fx *engine.Effects) set {
 // lost the end of its log.
 func (a authority) evictRestarted(id engine.NodeID, now int64, fx *engine.Effects) authority {
 	restarted := a.setOf(id)
-	fx.Why("distrust", string(id), a.formatSet((a.conf.inSync|a.eligible)&^restarted))
 	if a.conf.leader != "" && (a.conf.leader != id || a.mustAwaitLease(now)) {
 		led := a.conf.leader == id
 		a = a.setInSync(a.conf.inSync&^restarted, fx)

@@ -35,6 +35,7 @@ type leaderState struct {
 	incarnations []int // each member's incarnation at that report
 	proposedISR  set   // the ISR it has requested from the authority, or 0
 	pending      []pendingAppend
+	reportsClock bool // its heartbeats have its clock; see lease.go
 }
 
 // pendingAppend is a client request whose record is not yet committed.
@@ -92,20 +93,20 @@ func (m member) isInSync(id engine.NodeID) bool { return m.conf.inSync&m.setOf(i
 func (m member) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	switch in.Kind {
 	case engine.Fire:
-		return m.onTimer(in.Timer, fx)
+		return m.onTimer(in.Timer, in.Now, fx)
 	case engine.Crash:
 		return m.crash(in.Loss, fx)
 	case engine.Restart:
 		m.explainRestart(fx)
 		fx.Arm(heartbeatTimer)
 		m.incarnation++
-		fx.Send(m.authority, heartbeat{m.epoch, m.incarnation})
+		fx.Send(m.authority, heartbeat{epoch: m.epoch, incarnation: m.incarnation})
 		return m
 	}
 
 	switch b := in.Body.(type) {
 	case assign:
-		return m.onConfig(b, fx)
+		return m.onConfig(b, in.Now, fx)
 	case discard:
 		return m.onDiscard(b, fx)
 	case position:
@@ -126,7 +127,7 @@ func (m member) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	return m
 }
 
-func (m member) onTimer(timer string, fx *engine.Effects) member {
+func (m member) onTimer(timer string, now int64, fx *engine.Effects) member {
 	switch timer {
 	case fetchTimer:
 		return m.onFetchTimer(fx)
@@ -136,8 +137,7 @@ func (m member) onTimer(timer string, fx *engine.Effects) member {
 		return m.onAlterTimer(fx)
 	case heartbeatTimer, reconnectTimer:
 		fx.Why("send-heartbeat", strconv.Itoa(m.epoch))
-		fx.Arm(heartbeatTimer)
-		fx.Send(m.authority, heartbeat{m.epoch, m.incarnation})
+		m.sendHeartbeat(now, fx)
 		return m
 	case flushTimer:
 		fx.Why("flush", m.logText(len(m.log)), m.log[m.flushed:].describe())
@@ -148,7 +148,7 @@ func (m member) onTimer(timer string, fx *engine.Effects) member {
 }
 
 // onConfig handles a configuration from the authority, and adopts it unless it is outdated.
-func (m member) onConfig(msg assign, fx *engine.Effects) member {
+func (m member) onConfig(msg assign, now int64, fx *engine.Effects) member {
 	// The authority addressed an "old life": it did not yet know that the member had restarted or deleted its copy.
 	isForOldLife := msg.incarnation < m.incarnation
 	if isForOldLife && m.refuseOldLife {
@@ -171,7 +171,7 @@ func (m member) onConfig(msg assign, fx *engine.Effects) member {
 		fx.Why("config-old", msg.number(), m.conf.number())
 		return m
 	}
-	return m.adoptConfig(msg.config, fx)
+	return m.adoptConfig(msg.config, fx).checkLeaseTerm(now, fx)
 }
 
 // adoptConfig replaces the member's configuration with a newer one, and takes the role that it assigns.
@@ -195,7 +195,7 @@ func (m member) updateHeartbeats(before config, fx *engine.Effects) {
 	isOnlyLeaseRenewal := m.conf.sameNumber(before)
 	if !m.isInSync(m.id) && !isOnlyLeaseRenewal {
 		fx.Arm(heartbeatTimer)
-		fx.Send(m.authority, heartbeat{m.epoch, m.incarnation})
+		fx.Send(m.authority, heartbeat{epoch: m.epoch, incarnation: m.incarnation})
 		return
 	}
 
@@ -297,6 +297,9 @@ func (m member) AppendTo(b []byte) []byte {
 	b = engine.AppendInt(engine.AppendInt(b, int64(m.proposedISR)), int64(len(m.pending)))
 	for _, w := range m.pending {
 		b = engine.AppendInt(engine.AppendInt(engine.AppendString(b, w.id), int64(w.offset)), int64(w.writtenBy))
+	}
+	if m.reportsClock {
+		b = engine.AppendBool(b, true)
 	}
 	return b
 }

@@ -2,6 +2,7 @@ package primarybackup
 
 import (
 	"strconv"
+	"strings"
 
 	"synod/engine"
 )
@@ -158,15 +159,22 @@ func (m discard) Text() string {
 
 // heartbeat tells the authority that the sender is alive, and the epoch of its copy. A new
 // incarnation may have lost the end of its log.
-type heartbeat struct{ epoch, incarnation int }
+type heartbeat struct {
+	epoch, incarnation int
+	clock              int64 // the clock of a leader that wants its lease counted from this reading, or 0
+}
 
 func (heartbeat) Kind() string  { return "heartbeat" }
 func (m heartbeat) Key() string { return strconv.Itoa(m.epoch) }
 func (m heartbeat) Text() string {
-	if m.incarnation == 0 {
-		return ""
+	var parts []string
+	if m.incarnation != 0 {
+		parts = append(parts, "life "+strconv.Itoa(m.incarnation))
 	}
-	return "life " + strconv.Itoa(m.incarnation)
+	if m.clock != 0 {
+		parts = append(parts, "clock "+strconv.FormatInt(m.clock, 10))
+	}
+	return strings.Join(parts, ", ")
 }
 
 // clientAppend asks the leader to append a record.

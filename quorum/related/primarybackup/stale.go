@@ -28,8 +28,15 @@ func (a authority) onOutOfSyncHeartbeat(from engine.NodeID, m heartbeat, now int
 
 	fx.Why("delete-stale", string(from), strconv.Itoa(m.epoch), strconv.Itoa(a.conf.epoch))
 	fx.Fact(factFenced, strconv.Itoa(m.epoch), string(from))
-	fx.Send(from, discard(m))
+	fx.Send(from, discard{m.epoch, m.incarnation})
 	return a
+}
+
+// reportsLostCopy reports whether a member in sync says that it has no copy, while another member still counts as having
+// one. In GFS, a chunkserver has the final word on what is on its disks (§2.6.2).
+func (a authority) reportsLostCopy(from engine.NodeID, m heartbeat) bool {
+	isOneOfSeveral := a.conf.inSync&a.setOf(from) != 0 && a.conf.inSync.Size() > 1
+	return a.deleteStale && m.epoch == 0 && isOneOfSeveral && a.corrections.Has("copy-vanished")
 }
 
 // maybeReplicateTo tells a member without a copy to make one, if copies are missing and it is the first spare.
@@ -54,7 +61,7 @@ func (m member) onDiscard(b discard, fx *engine.Effects) member {
 	fx.Why("discard", m.log.String(), strconv.Itoa(m.epoch))
 	m = m.stepDown(fx).withoutCopy()
 	m.incarnation++
-	fx.Send(m.authority, heartbeat{0, m.incarnation})
+	fx.Send(m.authority, heartbeat{incarnation: m.incarnation})
 	return m
 }
 
@@ -110,7 +117,7 @@ func (m member) joinAsNewReplica(before config, fx *engine.Effects) member {
 	case m.epoch > 0:
 		fx.Why("old-copy-first", m.log.String(), strconv.Itoa(m.epoch))
 		m.conf = config{}
-		fx.Send(m.authority, heartbeat{m.epoch, m.incarnation})
+		fx.Send(m.authority, heartbeat{epoch: m.epoch, incarnation: m.incarnation})
 		return m
 	case conf.leader == "":
 		fx.Why("config-nobody", conf.number())
