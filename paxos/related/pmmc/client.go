@@ -23,7 +23,7 @@ func (cl client) AppendTo(b []byte) []byte {
 
 func (cl client) Fields() []engine.Field {
 	result := cmp.Or(cl.result, "-")
-	return []engine.Field{{ID: "waiting", Text: cl.pending.String(), Durable: true}, {ID: "told", Text: result, Durable: true}}
+	return []engine.Field{{ID: "waiting", Text: cl.pending.String()}, {ID: "told", Text: result, Durable: true}}
 }
 
 func (cl client) Step(in engine.Input, fx *engine.Effects) engine.Node {
@@ -32,6 +32,8 @@ func (cl client) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		return cl.onCall(in.Op, fx)
 	case engine.Fire:
 		return cl.sendRequest("ask-again", fx)
+	case engine.Crash:
+		return cl.onCrash(fx)
 	case engine.Deliver:
 		if m, ok := in.Body.(response); ok {
 			return cl.onResponse(in.From, m, fx)
@@ -45,6 +47,15 @@ func (cl client) onCall(op engine.Op, fx *engine.Effects) client {
 	cl.pending, cl.result = Command{op.ID, op.Args[0]}, ""
 	fx.Fact(factRequest, op.ID, cl.pending.String())
 	return cl.sendRequest("request", fx)
+}
+
+// onCrash gives up the pending command, whose caller is gone. The replicas may still perform it.
+func (cl client) onCrash(fx *engine.Effects) client {
+	if cl.pending != (Command{}) && cl.c.corrections.Has("forget-request") {
+		fx.Why("forget-request", cl.pending.Op)
+		cl.pending = Command{}
+	}
+	return cl
 }
 
 // sendRequest sends the pending command to all replicas, and narrates that with the given rule.

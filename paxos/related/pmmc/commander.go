@@ -63,8 +63,13 @@ func (cm commander) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	return cm
 }
 
-// onSpawn asks all acceptors to accept a new pvalue.
+// onSpawn asks all acceptors to accept a pvalue, unless it is still open.
 func (cm commander) onSpawn(m spawnCommander, fx *engine.Effects) commander {
+	isOpen := func(p pvalue) bool { return p.b == m.b && p.slot == m.slot && p.Command == m.Command }
+	if slices.ContainsFunc(cm.open, isOpen) && cm.c.corrections.Has("ask-for-decision") {
+		return cm
+	}
+
 	p := pvalue{b: m.b, slot: m.slot, Command: m.Command}
 	cm.open = append(slices.Clone(cm.open), p)
 	slices.SortStableFunc(cm.open, func(a, b pvalue) int { return a.slot - b.slot })

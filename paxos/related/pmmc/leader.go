@@ -80,7 +80,7 @@ func (l leader) nextRound(heard ballot.Ballot) int {
 // active. §2.3 forbids two commands for one slot in one ballot.
 func (l leader) onPropose(self engine.NodeID, m propose, fx *engine.Effects) leader {
 	if existing := l.proposals.commandAt(m.slot); existing != (Command{}) && (l.c.oneCommand || existing == m.Command) {
-		fx.Why("slot-taken", m.Command.String(), strconv.Itoa(m.slot), existing.String(), m.Op, existing.Op)
+		l.onTakenSlot(self, m, existing, fx)
 		return l
 	} else if existing != (Command{}) {
 		fx.Why("one-command-a-slot", m.Command.String(), strconv.Itoa(m.slot), existing.String(), m.Op, existing.Op)
@@ -93,6 +93,17 @@ func (l leader) onPropose(self engine.NodeID, m propose, fx *engine.Effects) lea
 	fx.Why("command", m.Command.String(), strconv.Itoa(m.slot), members.Said(l.ballot), m.Op)
 	fx.Send(commanderOf(self), spawnCommander{l.ballot, m.slot, m.Command})
 	return l
+}
+
+// onTakenSlot ignores a proposal for a slot that has a command. A replica that repeats it may have missed the decision,
+// which the paper's reliable links rule out. An active leader then has its own command decided once more.
+func (l leader) onTakenSlot(self engine.NodeID, m propose, existing Command, fx *engine.Effects) {
+	if !m.isRepeat || !l.active {
+		fx.Why("slot-taken", m.Command.String(), strconv.Itoa(m.slot), existing.String(), m.Op, existing.Op)
+		return
+	}
+	fx.Why("decide-again", strconv.Itoa(m.slot), existing.Op)
+	fx.Send(commanderOf(self), spawnCommander{l.ballot, m.slot, existing})
 }
 
 // onAdopted makes the leader active and spawns a commander for each proposal. The message cannot be

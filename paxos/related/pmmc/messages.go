@@ -42,11 +42,17 @@ func (m response) Text() string { return m.result }
 type propose struct {
 	slot int
 	Command
+	isRepeat bool // the replica has waited for the decision in vain
 }
 
 func (propose) Kind() string   { return kindPropose }
 func (m propose) Key() string  { return strconv.Itoa(m.slot) }
-func (m propose) Text() string { return m.Command.String() }
+func (m propose) Text() string {
+	if m.isRepeat {
+		return m.Command.String() + ", again"
+	}
+	return m.Command.String()
+}
 
 // p1a asks an acceptor to adopt a ballot: Phase 1(a).
 type p1a struct{ b ballot.Ballot }

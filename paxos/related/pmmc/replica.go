@@ -67,7 +67,7 @@ func (r replica) Entries() int { return r.decisions.Len() }
 func (r replica) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	switch in.Kind {
 	case engine.Restart:
-		fx.Why("replica-back", strconv.Itoa(r.slotOut))
+		r.onRestart(fx)
 	case engine.Fire:
 		return r.onResendTimer(fx)
 	case engine.Deliver:
@@ -79,6 +79,15 @@ func (r replica) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		}
 	}
 	return r
+}
+
+// onRestart starts the timer again for the proposals whose decisions the replica still needs.
+func (r replica) onRestart(fx *engine.Effects) {
+	fx.Why("replica-back", strconv.Itoa(r.slotOut))
+	if r.proposals.Len() > 0 && r.c.corrections.Has("resume-proposals") {
+		fx.Why("resume-proposals")
+		fx.Arm(resendTimer)
+	}
 }
 
 // onRequest queues a new command. It answers one that was already performed again, since the
@@ -122,7 +131,7 @@ func (r replica) proposeFor(slot int, fx *engine.Effects) replica {
 	r.proposals = r.proposals.withCommand(slot, c)
 	fx.Why("propose", c.String(), strconv.Itoa(slot), c.Op)
 	fx.Arm(resendTimer)
-	fx.Broadcast(r.c.leaders, propose{slot, c})
+	fx.Broadcast(r.c.leaders, propose{slot: slot, Command: c})
 	return r
 }
 
@@ -130,8 +139,13 @@ func (r replica) proposeFor(slot int, fx *engine.Effects) replica {
 func (r replica) onResendTimer(fx *engine.Effects) replica {
 	fx.Why("propose-again", r.proposals.String())
 	fx.Arm(resendTimer)
+	asksForDecision := r.c.corrections.Has("ask-for-decision")
+	if asksForDecision {
+		fx.Why("ask-for-decision")
+	}
+
 	for slot, c := range r.proposals.All() {
-		fx.Broadcast(r.c.leaders, propose{slot, c})
+		fx.Broadcast(r.c.leaders, propose{slot, c, asksForDecision})
 	}
 	return r
 }

@@ -2,6 +2,7 @@ package pmmc
 
 import (
 	"synod/engine"
+	"synod/engine/variant"
 	"synod/paxos/ballot"
 	"synod/paxos/members"
 	"synod/quorum/sets"
@@ -14,6 +15,7 @@ type cluster struct {
 	window                                int
 	scoutAtOnce                           bool // a pre-empted leader spawns a new scout immediately
 	acceptance                            ballot.Rules
+	corrections                           variant.Corrections
 	// Rules that can be switched off.
 	adoptPmax, oneCommand, sameBallot, inOrder, performOnce bool
 }
@@ -28,6 +30,7 @@ func newCluster(cfg engine.Config) *cluster {
 		quorum:      sets.Majority(2*f + 1),
 		window:      cfg.Int("window"),
 		scoutAtOnce: cfg.Word("scouting") == "at-once",
+		corrections: cfg.Corrections(),
 		acceptance: ballot.Rules{
 			Answer: ballot.Always, EqualOnly: true, RaiseOnAccept: true, KeepHighestVote: true,
 			CheckPromise: cfg.On("accept-equal-ballot"),

@@ -42,7 +42,7 @@ func Protocol() *engine.Protocol {
 		Facts:  factKinds(),
 		Rules:  engine.MustRules(rulesText),
 		Limits: []engine.Limit{{Name: "ballots", Help: "the highest round a leader may use", Default: 2, Over: exceedsRoundLimit}},
-		Play:   engine.Config{Network: engine.Fifo}, // the paper assumes reliable links: a lost decision is not resent
+		Play:   engine.Config{Network: engine.Fifo}, // the paper assumes reliable links
 		Build:  buildSetup,
 	}
 }
