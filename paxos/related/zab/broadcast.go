@@ -8,8 +8,8 @@ import (
 	"synod/quorum/sets"
 )
 
-// onClientRequest passes a client's request to its handler, unless the request is a duplicate or the peer
-// has no established leader.
+// onClientRequest passes a client's request to its handler, unless the request is a duplicate, the peer
+// has no established leader, or the client has seen more than the peer has delivered.
 func (p peer) onClientRequest(from engine.NodeID, m clientRequest, fx *engine.Effects) peer {
 	p, fresh := p.admitRequest(m.id)
 	switch {
@@ -20,6 +20,10 @@ func (p peer) onClientRequest(from engine.NodeID, m clientRequest, fx *engine.Ef
 		fx.Why("not-serving", m.id, p.roleText(), p.describeRole())
 		fx.Send(from, clientReply{id: m.id, value: refusedLooking, refused: true})
 		return p
+	case m.lastZxid.compare(p.lastDelivered()) > 0:
+		fx.Why("refuse-behind", m.id, m.lastZxid.String(), members.Said(p.lastDelivered()))
+		fx.Send(from, clientReply{id: m.id, value: refusedBehind, refused: true})
+		return p
 	case p.hasTree:
 		return p.onTreeRequest(from, m, fx)
 	}
@@ -29,11 +33,7 @@ func (p peer) onClientRequest(from engine.NodeID, m clientRequest, fx *engine.Ef
 // onRegisterRequest serves a client of a single znode. Writes and syncs go to the leader; a read is answered
 // at once from the locally delivered transactions.
 func (p peer) onRegisterRequest(from engine.NodeID, m clientRequest, fx *engine.Effects) peer {
-	isBehindClient := m.lastZxid.compare(p.lastDelivered()) > 0
 	switch {
-	case isBehindClient:
-		fx.Why("refuse-behind", m.id, m.lastZxid.String(), members.Said(p.lastDelivered()))
-		fx.Send(from, clientReply{id: m.id, value: refusedBehind, refused: true})
 	case m.op == opRead:
 		fx.Why("read", p.lastValue(), itoa(p.committed), itoa(len(p.history)))
 		fx.Send(from, p.readReply(m.id))
@@ -61,19 +61,28 @@ func (p peer) lastValue() string {
 // lastDelivered returns the zxid of the last transaction delivered here.
 func (p peer) lastDelivered() zxid { return p.history[:p.committed].lastZxid() }
 
-// readReply returns the reply to a read or sync. It carries the last delivered zxid only if
+// readReply returns the reply to a read or sync.
+func (p peer) readReply(id string) clientReply { return p.replyFromState(id, p.lastValue()) }
+
+// replyFromState returns a reply that rests on the delivered transactions. It carries the last of their zxids only if
 // refuse-behind is on, since clients do not track it otherwise.
-func (p peer) readReply(id string) clientReply {
-	m := clientReply{id: id, value: p.lastValue()}
+func (p peer) replyFromState(id, value string) clientReply {
+	m := clientReply{id: id, value: value}
 	if p.refuseBehind {
 		m.lastZxid = p.lastDelivered()
 	}
 	return m
 }
 
-func (p peer) sendResult(id, value string, fx *engine.Effects) {
+// sendResult answers the client whose request has become the transaction z. Without a tree, the value has the zxid.
+func (p peer) sendResult(id, value string, z zxid, fx *engine.Effects) {
 	fx.Why("done", id, describeText(value))
-	fx.Send(engine.NodeID(clientOf(id)), clientReply{id: id, value: value})
+	reply := clientReply{id: id, value: value}
+	if p.hasTree && p.refuseBehind {
+		fx.Why("report-zxid", z.String())
+		reply.lastZxid = z
+	}
+	fx.Send(engine.NodeID(clientOf(id)), reply)
 }
 
 // onForwardedWrite proposes a write that a follower has forwarded.

@@ -22,7 +22,6 @@
 // With "tree: true", transactions create and delete the znodes of locks (tree.go), servers keep
 // sessions and watches (sessions.go), and clients follow the lock recipe (lockclient.go).
 //
-// Nothing backs off: a client retries at once, and a peer answers every old vote, so messages need not come to an end.
 // With "election: oracle", every peer that looks names itself, so false timeouts can cause one election after another.
 //
 // Differences from ZooKeeper: without a tree, a history is a list of values and a read returns the

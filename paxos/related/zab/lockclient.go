@@ -21,6 +21,9 @@ type lockClient struct {
 	step       recipeStep
 	requests   int // number of requests sent
 	reconnects int // number of connections lost
+	// searchesFrom is the server with which its search for a connection began, or "" once a server has answered.
+	searchesFrom engine.NodeID
+	lastZxid     zxid // the highest zxid it has seen; zero with refuse-behind off
 	lockState
 	lastResult string
 }
@@ -82,6 +85,9 @@ func (c lockClient) Step(in engine.Input, fx *engine.Effects) engine.Node {
 func (c lockClient) onCall(op engine.Op, fx *engine.Effects) lockClient {
 	c.op = op
 	word, via, _ := c.parseCall(op.Name, op.Args)
+	if via != c.via && c.lastZxid != (zxid{}) {
+		c = c.beginSearch(via, fx)
+	}
 	c.via = via
 	fx.Arm(timerTimeout)
 	fx.Rearm(timerTimeout)
@@ -111,8 +117,12 @@ func (c lockClient) sendRequest(s recipeStep, name string, args []string, fx *en
 	c.step = s
 	c.requests++
 	fx.Rearm(timerTimeout)
-	value := command.Join(append([]string{c.session}, args...)...)
-	fx.Send(c.via, clientRequest{id: c.currentRequestID(), op: name, value: value})
+
+	m := clientRequest{id: c.currentRequestID(), op: name, value: command.Join(append([]string{c.session}, args...)...)}
+	if c.searchesFrom != "" { // the request also opens a connection
+		m.lastZxid = c.lastZxid
+	}
+	fx.Send(c.via, m)
 	return c
 }
 
@@ -144,8 +154,10 @@ func (c lockClient) onReply(from engine.NodeID, m clientReply, fx *engine.Effect
 		c.lockState = lockState{}
 		return c.complete(engine.Failed, "session expired", fx)
 	case m.refused:
-		return c.reconnect(fx)
+		return c.onRefused(from, fx)
 	}
+
+	c = c.noteAnswer(m)
 	switch c.step {
 	case stepCreate:
 		c.ownZnode = parseZnode(c.lockPath, strings.TrimPrefix(m.value, c.lockPath+"/"))
@@ -238,32 +250,6 @@ func (c lockClient) onWatchEvent(from engine.NodeID, m watchEvent, fx *engine.Ef
 	return c.getChildren(stepGetChildren, fx)
 }
 
-// reconnect moves the session to the next server and retries. Watches are lost with the connection,
-// and the outcome of a pending create is unknown.
-func (c lockClient) reconnect(fx *engine.Effects) lockClient {
-	c.reconnects++
-	fx.Arm(timerTimeout)
-	fx.Rearm(timerTimeout)
-	previous := c.via
-	c.via = c.peers[(c.peers.Index(c.via)+1)%len(c.peers)]
-	switch c.step {
-	case stepStore: // the resource timed out, not the server
-		fx.Why("give-up-store", string(guarded.ID))
-		return c.complete(engine.Unknown, "", fx)
-	case stepConnect:
-		fx.Why("connect-elsewhere", string(previous), string(c.via))
-		return c.sendRequest(stepConnect, opConnect, nil, fx)
-	}
-	fx.Why("connection-loss", string(previous), string(c.via))
-	switch c.step {
-	case stepCreate, stepFind:
-		return c.retryCreate(fx)
-	case stepDelete:
-		return c.sendRequest(stepDelete, cmdDelete, []string{c.ownZnode.path()}, fx)
-	}
-	return c.getChildren(stepGetChildren, fx)
-}
-
 // retryCreate checks whether the interrupted create succeeded before it creates another znode.
 func (c lockClient) retryCreate(fx *engine.Effects) lockClient {
 	if !c.guidInName {
@@ -329,7 +315,11 @@ func (c lockClient) AppendTo(b []byte) []byte {
 	for _, n := range []int{int(c.step), c.requests, c.reconnects, c.ownZnode.seq} {
 		b = engine.AppendInt(b, int64(n))
 	}
-	return engine.AppendBool(b, c.locked)
+	b = engine.AppendBool(b, c.locked)
+	if c.searchesFrom != "" || c.lastZxid != (zxid{}) {
+		b = engine.AppendInt(engine.AppendInt(engine.AppendString(b, string(c.searchesFrom)), int64(c.lastZxid.epoch)), int64(c.lastZxid.counter))
+	}
+	return b
 }
 
 func (c lockClient) Fields() []engine.Field {
@@ -353,6 +343,9 @@ func (c lockClient) Fields() []engine.Field {
 	}
 	if c.lastResult != "" {
 		fields[3].Text = c.lastResult
+	}
+	if c.lastZxid != (zxid{}) {
+		fields = append(fields, engine.Field{ID: "seen", Text: c.lastZxid.String()})
 	}
 	return fields
 }

@@ -197,7 +197,7 @@ func (m clientRequest) Text() string {
 	}
 }
 
-// clientReply is the result of a request. The reply to a read may carry the peer's last delivered
+// clientReply is the result of a request. It may carry the peer's last delivered
 // zxid. A refused request had no effect.
 type clientReply struct {
 	id, value string

@@ -272,7 +272,7 @@ func (p peer) deliverTo(to int, fx *engine.Effects) peer {
 		}
 		p.pending = slices.DeleteFunc(slices.Clone(p.pending), func(a pendingRequest) bool {
 			if a.zxid == t.zxid {
-				p.sendResult(a.id, result, fx)
+				p.sendResult(a.id, result, t.zxid, fx)
 			}
 			return a.zxid == t.zxid
 		})

@@ -86,11 +86,11 @@ func TestEveryLockRuleIsNeeded(t *testing.T) {
 		return &engine.Menu{NoRepair: true, Bounds: []engine.Bound{{Limit: "rounds", N: 0}, {Limit: "epochs", N: 1}, {Limit: "misses", N: misses}, {Limit: "reconnects", N: reconnects}}}
 	}
 	exploretest.Table{Protocol: zab.Protocol(), Setup: enginetest.Setup{Network: engine.Fifo}, Rows: []exploretest.Row{
-		{Off: "watch-next-lower", Settings: "peers=1 clients=3 tree=true", Before: lockHeld, Calls: "c2 lock door, c3 lock door, c1 unlock", Menu: lock(0, 0), Property: "NO-HERD", Length: 14, Right: 2_045},
+		{Off: "watch-next-lower", Settings: "peers=1 clients=3 tree=true", Before: lockHeld, Calls: "c2 lock door, c3 lock door, c1 unlock", Menu: lock(0, 0), Property: "NO-HERD", Length: 14, Right: 2_989},
 		{Off: "guid-in-name", Settings: "tree=true", Calls: "c1 lock door via p2", Menu: lock(0, 1), Property: "ONE-NODE", Length: 10},
 		{Off: "check-token", Settings: "peers=1 clients=2 tree=true resource=true", Before: lockHeld, Calls: "c1 store pear, c2 lock door, c2 store fig", Menu: lock(1, 0), Property: "MUTEX", Length: 10, Right: 397},
-		{Name: "all that is promised", Settings: "peers=1 clients=3 tree=true", Calls: "c1 lock door, c2 lock door, c1 unlock", Menu: lock(1, 0), Property: "all", Worlds: 2_042, Never: "SOME-LEADER"},
-		{Name: "a server that is only slow", Settings: "tree=true", Calls: "c1 lock door via p2", Menu: lock(0, 1), Property: "ONE-NODE", Worlds: 741},
+		{Name: "all that is promised", Settings: "peers=1 clients=3 tree=true", Calls: "c1 lock door, c2 lock door, c1 unlock", Menu: lock(1, 0), Property: "all", Worlds: 2_892, Never: "SOME-LEADER"},
+		{Name: "a server that is only slow", Settings: "tree=true", Calls: "c1 lock door via p2", Menu: lock(0, 1), Property: "ONE-NODE", Worlds: 783},
 	}}.Run(t)
 }
 

@@ -41,7 +41,7 @@ func (p peer) onTreeRequest(from engine.NodeID, m clientRequest, fx *engine.Effe
 		lock := args[1]
 		children := joinNames(tree.children(lock))
 		fx.Why("children", lock, children, string(from))
-		fx.Send(from, clientReply{id: m.id, value: children})
+		fx.Send(from, p.replyFromState(m.id, children))
 		return p
 	case opExists:
 		path := args[1]
@@ -67,12 +67,12 @@ func (p peer) submitWrite(m writeRequest, fx *engine.Effects) peer {
 func (p peer) answerExists(from engine.NodeID, id, path string, state dataTree, fx *engine.Effects) peer {
 	if state.lookup(path).seq == 0 {
 		fx.Why("gone-already", path, string(from))
-		fx.Send(from, clientReply{id: id, value: resultNoNode})
+		fx.Send(from, p.replyFromState(id, resultNoNode))
 		return p
 	}
 	fx.Why("watch", path, string(from))
 	p.watches = append(p.watches[:len(p.watches):len(p.watches)], watch{from, path})
-	fx.Send(from, clientReply{id: id, value: resultExists})
+	fx.Send(from, p.replyFromState(id, resultExists))
 	return p
 }
 

@@ -62,7 +62,7 @@ func newCluster(cfg engine.Config) *cluster {
 			truncateUnseen:   cfg.On("truncate-unseen"),
 			waitForQuorum:    cfg.On("wait-for-quorum"),
 			waitForNewLeader: cfg.On("wait-for-newleader"),
-			refuseBehind:     cfg.On("refuse-behind") && !cfg.Bool("tree"),
+			refuseBehind:     cfg.On("refuse-behind") && (!cfg.Bool("tree") || cfg.Corrections().Has("report-zxid")),
 			guidInName:       cfg.On("guid-in-name"),
 			watchNextLower:   cfg.On("watch-next-lower"),
 			checkToken:       cfg.On("check-token"),

@@ -65,7 +65,7 @@ func checkRandomRuns(t *testing.T) enginetest.Said {
 	})
 	const tree = "tree=true resource=true clients=3"
 	playSetups(t, 30, lockCalls, rules, []randomCase{
-		{4, enginetest.Setup{Settings: tree, Promised: "AGREE PRIMARY-ORDER PREFIX MUTEX NO-HERD SOME-LOCKED SOME-WOKEN"}},
+		{12, enginetest.Setup{Settings: tree, Promised: "AGREE PRIMARY-ORDER PREFIX MUTEX NO-HERD SOME-LOCKED SOME-WOKEN"}},
 		{4, enginetest.Setup{Settings: tree, Off: "watch-next-lower check-token", Promised: "SOME-LOCKED"}},
 		{4, enginetest.Setup{Settings: tree, Off: "guid-in-name", Promised: "SOME-LOCKED"}},
 	})
