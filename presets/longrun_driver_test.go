@@ -17,6 +17,7 @@ type longWorkload struct {
 	name, protocol, settings string
 	off                      string // the rules that are switched off
 	network                  engine.Network
+	encoding                 int      // the edition of the rules; 0 means the current one
 	before                   string   // steps that prepare the cluster
 	calls                    []string // made in turn; # is a new number each time
 	timers                   []string // "NODE TIMER", fired in turn while a call waits in a calm run
@@ -67,6 +68,7 @@ type longRun struct {
 func newLongRun(tb testing.TB, workload longWorkload) *longRun {
 	tb.Helper()
 	setup := enginetest.Setup{Settings: workload.settings, Off: workload.off, Before: workload.before, Network: workload.network, OnBag: workload.network == engine.Bag}
+	setup.Encoding = workload.encoding
 	w := setup.World(tb, presets.Protocols().Find(workload.protocol))
 	return &longRun{tb: tb, workload: workload, world: w, score: make(engine.Score, len(w.System().Properties()))}
 }

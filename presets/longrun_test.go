@@ -55,7 +55,7 @@ func TestLongRunsAllocateInProportionToTheirLength(t *testing.T) {
 }
 
 // The stored recordings are too short for deferred hashing and shared logs. These are checksums over
-// the fingerprints of a calm and a faulty run, as computed without either.
+// the fingerprints of a calm and a faulty run, as computed without either, under the rules of encoding 11.
 var longRunChecksums = map[string]string{
 	"raft":        "4f47f510 593eb16d",
 	"raft-keys":   "502e86a5 f33c313f",
@@ -71,6 +71,7 @@ func TestLongRunsKeepTheirFingerprints(t *testing.T) {
 	pinned := slices.DeleteFunc(slices.Clone(longWorkloads), func(w longWorkload) bool { return longRunChecksums[w.name] == "" })
 	for _, workload := range pinned {
 		want := longRunChecksums[workload.name]
+		workload.encoding = 11
 		var got []string
 		for _, run := range []func(*longRun){func(r *longRun) { r.runCalm(100) }, func(r *longRun) { r.runFaulty(1500, 1) }} {
 			r, sum := newLongRun(t, workload), fnv.New32()

@@ -65,12 +65,13 @@ func TestViolationsAreFoundLateInARun(t *testing.T) {
 		{longWorkload{protocol: "quorum", settings: "w=1", calls: []string{"c1 put k# v"}},
 			"call c1 put k a via dev1, deliver c1>dev1, deliver dev1>c1, call c2 put k b via dev2, deliver c2>dev2, deliver dev2>c2, crash dev2 lose=disk",
 			"WRITES-MEET ACK-DURABLE NO-SILENT-LOSS"},
-		{longWorkload{protocol: "quorum", calls: []string{"c1 put k# v via dev1"}},
+		// In a stored run of encoding 11, a node that has lost its disk repeats its counters.
+		{longWorkload{protocol: "quorum", encoding: 11, calls: []string{"c1 put k# v via dev1"}},
 			"crash dev1 lose=disk, restart dev1, call c1 put k7 x via dev2, settle, crash dev1 lose=disk, restart dev1, " +
 				"call c2 put k7 new via dev1, settle, call c1 get k7, settle",
 			"ACK-DURABLE NO-SILENT-LOSS"},
 		// The coordinator counts from 1 again, so the old vectors seem to supersede its write.
-		{longWorkload{protocol: "quorum", calls: puts},
+		{longWorkload{protocol: "quorum", encoding: 11, calls: puts},
 			"crash dev1 lose=disk, restart dev1, call c2 put k new via dev1, settle, call c1 get k, settle",
 			"NO-STALE-AFTER-ACK ACK-DURABLE NO-SILENT-LOSS REGULAR LIN"},
 		{longWorkload{protocol: "multi-paxos", before: "fire S1 lead", off: "lease-expires", settings: "reads=lease", calls: []string{"c1 put k v#"}},

@@ -21,6 +21,7 @@ type Setup struct {
 	Calls    string         // calls of the fault model without the word "call", separated by newlines or ", "
 	Promised string         // space-separated IDs of the properties to check; "" means all
 	About    string
+	Encoding int               // the edition of the rules; 0 means the current one
 	Judges   []engine.Property // additional properties, such as linearizability
 }
 
@@ -38,7 +39,7 @@ func (s Setup) buildConfig(t testing.TB) engine.Config {
 	t.Helper()
 	cfg := engine.Config{Settings: Settings(s.Settings), Off: strings.Fields(s.Off), Start: splitItems(s.Start),
 		Network: s.Network, Menu: s.Menu, About: s.About}
-	cfg.Mutations = parseMutations(s.Mutate)
+	cfg.Mutations, cfg.Edition.Encoding = parseMutations(s.Mutate), s.Encoding
 	if s.Promised != "" {
 		cfg.Promised = strings.Fields(s.Promised)
 	}
