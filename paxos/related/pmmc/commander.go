@@ -66,7 +66,7 @@ func (cm commander) Step(in engine.Input, fx *engine.Effects) engine.Node {
 // onSpawn asks all acceptors to accept a pvalue, unless it is still open.
 func (cm commander) onSpawn(m spawnCommander, fx *engine.Effects) commander {
 	isOpen := func(p pvalue) bool { return p.b == m.b && p.slot == m.slot && p.Command == m.Command }
-	if slices.ContainsFunc(cm.open, isOpen) && cm.c.corrections.Has("ask-for-decision") {
+	if slices.ContainsFunc(cm.open, isOpen) && cm.c.asksForDecisions {
 		return cm
 	}
 

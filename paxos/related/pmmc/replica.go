@@ -139,13 +139,12 @@ func (r replica) proposeFor(slot int, fx *engine.Effects) replica {
 func (r replica) onResendTimer(fx *engine.Effects) replica {
 	fx.Why("propose-again", r.proposals.String())
 	fx.Arm(resendTimer)
-	asksForDecision := r.c.corrections.Has("ask-for-decision")
-	if asksForDecision {
+	if r.c.asksForDecisions {
 		fx.Why("ask-for-decision")
 	}
 
 	for slot, c := range r.proposals.All() {
-		fx.Broadcast(r.c.leaders, propose{slot, c, asksForDecision})
+		fx.Broadcast(r.c.leaders, propose{slot, c, r.c.asksForDecisions})
 	}
 	return r
 }

@@ -14,6 +14,7 @@ type cluster struct {
 	quorum                                sets.System
 	window                                int
 	scoutAtOnce                           bool // a pre-empted leader spawns a new scout immediately
+	asksForDecisions                      bool // a repeated proposal has the decision repeated; needless if every message stays deliverable
 	acceptance                            ballot.Rules
 	corrections                           variant.Corrections
 	// Rules that can be switched off.
@@ -41,6 +42,7 @@ func newCluster(cfg engine.Config) *cluster {
 		inOrder:     cfg.On("perform-in-order"),
 		performOnce: cfg.On("perform-once"),
 	}
+	c.asksForDecisions = cfg.Network != engine.SentSet && c.corrections.Has("ask-for-decision")
 	return c
 }
 
