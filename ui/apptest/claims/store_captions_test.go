@@ -160,6 +160,9 @@ func playStore(t *testing.T, params string, steps ...string) *timeline.Point {
 	return line.Cursor()
 }
 
+// reusingCounters is the rest of a header for a stored run in which a node that has lost its disk repeats its counters.
+const reusingCounters = "r=2 w=2\nedition: 11 new-identity"
+
 func TestReusedCounterIsNamedWhereItMatters(t *testing.T) {
 	const cause = "dev1 lost its disk at step %d, and so reused a counter for green."
 	red := []string{"call c1 put hat red via dev1", "settle"}
@@ -183,7 +186,7 @@ func TestReusedCounterIsNamedWhereItMatters(t *testing.T) {
 			fmt.Sprintf(cause, 8),
 		},
 	} {
-		story := explain.StoryAt(playStore(t, "r=2 w=2", test.steps...))
+		story := explain.StoryAt(playStore(t, reusingCounters, test.steps...))
 		if !strings.HasPrefix(story.Reason, test.want) {
 			t.Errorf("%s: got the caption %q, want its reason to start with %q", name, story.Caption(), test.want)
 		}
@@ -207,7 +210,7 @@ func TestReusedCounterIsNamedWhereValuesVanish(t *testing.T) {
 		{"deliver dev2>c1"},
 	} {
 		steps = append(steps, more...)
-		story := explain.StoryAt(playStore(t, "r=2 w=2", steps...))
+		story := explain.StoryAt(playStore(t, reusingCounters, steps...))
 		if want := "and so reused a counter for"; !strings.Contains(story.Reason, want) {
 			t.Errorf("step %d: got the caption %q, want %q in its reason", len(steps), story.Caption(), want)
 		}
@@ -215,7 +218,7 @@ func TestReusedCounterIsNamedWhereValuesVanish(t *testing.T) {
 }
 
 func TestReplacedValueIsNotBlamedOnReusedCounter(t *testing.T) {
-	at := playStore(t, "r=2 w=2",
+	at := playStore(t, reusingCounters,
 		"call c1 put hat red via dev1", "deliver c1>dev1", "drop dev1>dev2 put", "drop dev1>dev3 put", "crash dev1 lose=disk", "restart dev1",
 		"call c2 put hat green via dev1", "settle", "call c2 put hat blue via dev2", "deliver c2>dev2")
 	if caption := explain.StoryAt(at); strings.Contains(caption.Caption(), "reused") {
