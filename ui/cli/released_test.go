@@ -54,7 +54,7 @@ func TestLinkToBuiltInScenarioOpens(t *testing.T) {
 	}
 }
 
-// releasedModule holds what synod new wrote in release 6a9432f3, without its go.mod and its copy of synod, so
+// releasedModule holds what synod new wrote in release 6078577f7, without its go.mod and its copy of synod, so
 // that it builds against this source.
 const releasedModule = "./testdata/module"
 

@@ -1,6 +1,7 @@
 package link_test
 
 import (
+	"cmp"
 	"os"
 	"path"
 	"slices"
@@ -41,6 +42,8 @@ func TestReleasedLinksStillDecode(t *testing.T) {
 		"promise-lost-shuffled-answer-saved", "half-accepted-five-what-if-saved")
 	checkReleasedLinks(t, "2027-01-05", "store-three-endings-saved", "paxos-undone-delay-saved",
 		"first-steps-earlier-visit-note-automatic-log", "paxos-fork-saved-in-place")
+	checkReleasedLinks(t, "2027-01-09", "store-quiz-two-endings-saved", "paxos-undo-trim-chapter-saved", "store-named-nodes-saved",
+		"stale-read-what-if-saved", "zab-leader-partition-automatic-log")
 }
 
 // checkReleasedLinks compares a release's links with the recordings that it exported them from.
@@ -73,7 +76,7 @@ func checkReleasedLinks(t *testing.T, release string, recordings ...string) {
 	}
 }
 
-// stepLinesToEnd returns the steps of the branch on which a script ends.
+// stepLinesToEnd returns the steps of the branch on which a script ends, up to the end of its trim.
 func stepLinesToEnd(t *testing.T, s *script.Script) (lines []string) {
 	played, err := transcript.Play(s, presets.Protocols())
 	if err != nil {
@@ -82,7 +85,7 @@ func stepLinesToEnd(t *testing.T, s *script.Script) (lines []string) {
 	for _, p := range played.End.Branch.Tip().Line()[1:] {
 		lines = append(lines, p.Choice.Line())
 	}
-	return lines
+	return lines[:cmp.Or(s.Head.End, len(lines))]
 }
 
 // stepLinesUpToTrim returns the steps of a recording, without those after the end of its trim, which a link lacks.
