@@ -46,6 +46,7 @@ require (
 	github.com/xo/terminfo v1.7.1 // indirect
 	github.com/yuin/goldmark/v2 v2.2.1 // indirect
 	golang.org/x/image v0.49.0 // indirect; how to draw letters, for pictures
+	golang.org/x/mod v0.44.0 // indirect
 	golang.org/x/net v0.65.0 // indirect
 	golang.org/x/sync v0.25.0 // indirect
 	golang.org/x/sys v0.51.0 // indirect

@@ -9,7 +9,6 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -32,27 +31,46 @@ var labParts = []string{"acceptor", "proposer", "learner"}
 // lab for students' own programs.
 func (a *app) labCommand() *cobra.Command {
 	var from, part string
-	var force outputFile
+	var force bool
 	var cmd *cobra.Command
 	cmd = newCommand("lab paxos|programs DIR [--part PART] [--source DIR] [--force]", cobra.ExactArgs(2), func(args []string) error {
 		switch {
 		case args[0] == "programs" && (cmd.Flags().Changed("part") || from != ""):
 			return usageErrorf("--part and --source apply only to synod lab paxos; remove them")
 		case args[0] == "programs":
-			return a.writeProgramLab(args[1], force.force)
+			return a.writeProgramLab(args[1], force)
 		case args[0] != "paxos":
 			return usageErrorf("there is no lab for '%s'; expected paxos or programs", args[0])
 		case !slices.Contains(labParts, part):
 			return usageErrorf("there is no part '%s'; expected %s", part, usertext.Nearest(part, labParts))
 		}
-		return a.createModule(args[1], from, force.force, func(name string, source fs.FS) ([][2]string, error) {
+
+		// Each part declares the protocol, so a module has room for one.
+		switch present := findLabPart(args[1]); {
+		case present == "":
+		case !cmd.Flags().Changed("part"):
+			part = present
+		case present != part:
+			return usageErrorf("'%s' already has the lab for the %s; name another folder for the %s", args[1], present, part)
+		}
+		return a.createModule(args[1], from, force, func(name string, source fs.FS) ([][2]string, error) {
 			return labModuleFiles(name, source, part)
 		}, "implement "+part+".go, then go run . grade")
 	})
 	cmd.Flags().StringVar(&part, "part", labParts[0], "the role to implement: acceptor, proposer or learner")
 	addSourceFlag(cmd, &from)
-	force.addForceFlag(cmd)
+	addUpdateFlag(cmd, &force)
 	return cmd
+}
+
+// findLabPart returns the part whose file is in dir, or "".
+func findLabPart(dir string) string {
+	for _, part := range labParts {
+		if _, err := os.Lstat(filepath.Join(dir, part+".go")); err == nil {
+			return part
+		}
+	}
+	return ""
 }
 
 // writeProgramLab writes a copy of examples/lab to dir.
@@ -61,16 +79,16 @@ func (a *app) writeProgramLab(dir string, force bool) error {
 	if err != nil {
 		return err
 	}
-	if err := a.writeModuleFiles(dir, files, force); err != nil {
+	plan, err := planFolder(dir, files, force)
+	if err != nil {
 		return err
 	}
-	for _, f := range files {
-		if !strings.HasPrefix(f[1], "#!") {
-			continue
-		}
-		if err := os.Chmod(filepath.Join(dir, f[0]), 0o755); err != nil {
-			return err
-		}
+
+	if err := plan.write(); err != nil {
+		return err
+	}
+	if !plan.isNew() {
+		return a.printLines(a.wrap(plan.describe()...)...)
 	}
 	return a.printLines("Created a lab in " + dir +
 		"; its README.md describes it. Next, in its folder python or go: synod own -- ./run broadcast")

@@ -1,10 +1,8 @@
 package cli
 
 import (
-	"context"
 	"fmt"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"strings"
 
@@ -12,19 +10,18 @@ import (
 
 	"synod/internal/usertext"
 	"synod/ui/internal/feature/lab/starter"
-	"synod/ui/internal/storage/userdata"
 	"synod/ui/site"
 )
 
 // newModuleCommand returns synod new, which creates a module for a user's protocol.
 func (a *app) newModuleCommand() *cobra.Command {
 	var from string
-	var force outputFile
+	var force bool
 	cmd := newCommand("new DIR [--source DIR] [--force]", cobra.ExactArgs(1), func(args []string) error {
-		return a.createModule(args[0], from, force.force, starterModuleFiles, "go run .")
+		return a.createModule(args[0], from, force, starterModuleFiles, "go run .")
 	})
 	addSourceFlag(cmd, &from)
-	force.addForceFlag(cmd)
+	addUpdateFlag(cmd, &force)
 	return cmd
 }
 
@@ -47,23 +44,26 @@ func (a *app) createModule(dir, from string, force bool, files func(name string,
 	if err != nil {
 		return err
 	}
+
 	sourceDir := filepath.Join(dir, "synod")
-	if force && site.IsSource(sourceDir) {
-		if err := os.RemoveAll(sourceDir); err != nil {
-			return err
-		}
-	}
-	if _, err := os.Lstat(sourceDir); err == nil {
-		return usageErrorf("'%s' already exists; --force replaces the copy of synod's source", sourceDir)
-	}
-	if err := a.writeModuleFiles(dir, all, force); err != nil {
+	if err := checkSourceReplaceable(sourceDir, force); err != nil {
 		return err
 	}
-	if err := site.CopySource(sourceDir, source); err != nil {
+	plan, err := planFolder(dir, all, force)
+	if err != nil {
 		return err
 	}
-	fmt.Fprintln(a.out, a.sanitize("Created a self-contained module in "+dir+". Next, in that folder: "+next))
-	return nil
+
+	if err := plan.write(); err != nil {
+		return err
+	}
+	if err := replaceSource(sourceDir, source); err != nil {
+		return err
+	}
+	if plan.isNew() {
+		return a.printLines("Created a self-contained module in " + dir + ". Next, in that folder: " + next)
+	}
+	return a.printLines(a.wrap(append([]string{"Copied synod's source to " + sourceDir + "."}, plan.describe()...)...)...)
 }
 
 // findSynodSource returns the source of synod to copy into a new module. from is the value of
@@ -103,29 +103,6 @@ func moduleFiles(name string, source fs.FS, protocol, prelude string, more ...[2
 		{"main.go", fmt.Sprintf(mainTemplate, protocol, prelude)},
 		{"main_test.go", fmt.Sprintf(testTemplate, protocol)},
 	}, more...), nil
-}
-
-// writeModuleFiles writes files to dir, after checking that all of them may be written.
-func (a *app) writeModuleFiles(dir string, files [][2]string, force bool) error {
-	outs := make([]*outputFile, len(files))
-	for i, f := range files {
-		outs[i] = &outputFile{path: filepath.Join(dir, f[0]), option: "new", force: force}
-		folder := filepath.Dir(outs[i].path)
-		if err := os.MkdirAll(folder, 0o755); err != nil {
-			return usageErrorf("cannot create the folder '%s': %w", folder, err)
-		}
-	}
-	for _, o := range outs {
-		if err := a.checkWritable(o, nil); err != nil {
-			return err
-		}
-	}
-	for i, o := range outs {
-		if err := a.writeOutput(context.Background(), o, nil, userdata.Text(files[i][1])); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 const mainTemplate = `// This program is synod with an additional protocol. Start it with go run .
