@@ -1,6 +1,9 @@
 package generated
 
-import "io"
+import (
+	"bytes"
+	"io"
+)
 
 // Kind is a type of file that the program generates.
 type Kind struct {
@@ -93,6 +96,12 @@ func (k *Kind) Write(out io.Writer, write func(io.Writer) error) error {
 		return write(out)
 	}
 	return k.signer.writeSigned(out, k.command, write)
+}
+
+// IsSigner reports whether text has a signature of the kind's command, even one whose checksum no longer matches.
+func (k *Kind) IsSigner(text []byte) bool {
+	all := anySignature.FindAll(text, -1)
+	return all != nil && bytes.HasPrefix(all[len(all)-1], []byte(signaturePrefix+k.command+","))
 }
 
 // Own returns "" if text is an unmodified generated file, and otherwise the reason not to overwrite
