@@ -5,6 +5,8 @@ import (
 	"errors"
 	"io"
 	"io/fs"
+	"os"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -35,6 +37,23 @@ func (o *outputFile) addForceFlag(cmd *cobra.Command) {
 
 // isFile reports whether a file was named. For -o, "-" means standard output.
 func (o *outputFile) isFile() bool { return o.path != "" && (o.path != "-" || o.option != "-o") }
+
+// goesToStandardOutput reports whether o names no file, or the one that standard output already writes, as /dev/stdout
+// does. Replacing that file would lose the rest of the command's output, and what >> was to keep.
+func (a *app) goesToStandardOutput(o *outputFile) bool {
+	out := fileOf(a.out)
+	if !o.isFile() || out == nil {
+		return !o.isFile()
+	}
+
+	named, err := os.Stat(o.path)
+	opened, openedErr := out.Stat()
+	if err != nil || openedErr != nil {
+		return false
+	}
+	isNamed := func(info fs.FileInfo) bool { return os.SameFile(info, named) }
+	return isNamed(opened) && !slices.ContainsFunc(a.inputFiles, isNamed)
+}
 
 // protectInput remembers stream, if it is a regular file, so that no output overwrites it.
 func (a *app) protectInput(stream any) {
@@ -69,7 +88,7 @@ func (a *app) checkWritable(o *outputFile, kind *generated.Kind) error {
 	switch {
 	case o.force && !o.isFile():
 		return usageErrorf("--force replaces a file, but none is named; name one with %s", o.option)
-	case !o.isFile():
+	case a.goesToStandardOutput(o):
 		return nil
 	}
 	return refusalAsUsageError(a.storeTarget(o, kind).Check())
@@ -78,12 +97,13 @@ func (a *app) checkWritable(o *outputFile, kind *generated.Kind) error {
 // writeOutput calls write for o's file or standard output, until it returns or ctx is cancelled. If
 // kind is not nil, a file is marked as generated, even if the shell has opened it with >.
 func (a *app) writeOutput(ctx context.Context, o *outputFile, kind *generated.Kind, write func(io.Writer) error) error {
+	isStandardOutput := a.goesToStandardOutput(o)
 	whole := write
-	if kind != nil && (o.isFile() || statRegularFile(a.out) != nil) {
+	if kind != nil && (!isStandardOutput || statRegularFile(a.out) != nil) {
 		whole = func(out io.Writer) error { return kind.Write(out, write) }
 	}
 
-	if !o.isFile() {
+	if isStandardOutput {
 		return userdata.Until(ctx, func() error { return whole(a.out) })
 	}
 	return refusalAsUsageError(a.storeTarget(o, kind).Write(ctx, whole))

@@ -52,23 +52,27 @@ func (t *Target) Check() error {
 
 // resolve follows links and checks that the destination may be written.
 func (t *Target) resolve() (destination, error) {
+	// The system follows the links. Some, such as /dev/stdout in a pipe, lead to a file that has no path.
+	info, err := os.Stat(t.Path)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+	case err != nil:
+		return destination{}, err
+	case info.IsDir():
+		return destination{}, &fs.PathError{Op: "open", Path: t.Path, Err: syscall.EISDIR}
+	case !info.Mode().IsRegular():
+		return destination{t.Path, info}, nil
+	}
+
 	path, err := followLinks(t.Path)
 	if err != nil {
 		return destination{}, err
 	}
-	info, err := os.Stat(path)
-	if errors.Is(err, fs.ErrNotExist) {
-		_, err = os.Stat(filepath.Dir(path))
+	if info == nil {
+		_, err = os.Stat(folderOf(path))
 		return destination{path, nil}, err
 	}
-	switch {
-	case err != nil:
-	case info.IsDir():
-		err = &fs.PathError{Op: "open", Path: path, Err: syscall.EISDIR}
-	case info.Mode().IsRegular():
-		err = t.checkReplaceable(path, info)
-	}
-	return destination{path, info}, err
+	return destination{path, info}, t.checkReplaceable(path, info)
 }
 
 // checkReplaceable returns an error if the existing regular file must not be replaced.
@@ -134,11 +138,26 @@ func followLinks(path string) (string, error) {
 			return path, nil // not a link
 		}
 		if !filepath.IsAbs(to) {
-			to = filepath.Join(filepath.Dir(path), to)
+			to = siblingPath(path, to)
 		}
 		path = to
 	}
 	return "", &fs.PathError{Op: "open", Path: path, Err: errors.New("too many symbolic links")}
+}
+
+// siblingPath returns the path of name in the folder of path. Unlike filepath.Join, it leaves ".." to the system: after a
+// linked folder, that is the parent of the link's target.
+func siblingPath(path, name string) string {
+	dir, _ := filepath.Split(path)
+	return dir + name
+}
+
+// folderOf is filepath.Dir, except that it leaves ".." to the system too.
+func folderOf(path string) string {
+	if !strings.Contains(path, "..") {
+		return filepath.Dir(path)
+	}
+	return siblingPath(path, ".")
 }
 
 // Write replaces the file with the output of write, by a rename that is atomic on Unix. After an error

@@ -37,7 +37,7 @@ func createTemp(at destination, private bool) (*tempFile, error) {
 	}
 	removeStaleTemps(at.path)
 	for {
-		name := filepath.Join(filepath.Dir(at.path), fmt.Sprint(tempPrefix(at.path), rand.Uint64(), tempSuffix))
+		name := siblingPath(at.path, fmt.Sprint(tempPrefix(at.path), rand.Uint64(), tempSuffix))
 		f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
 		if errors.Is(err, fs.ErrExist) {
 			continue
@@ -69,7 +69,7 @@ func isSameFile(f *os.File, name string) bool {
 
 // removeStaleTemps removes the unlocked temporary files for path.
 func removeStaleTemps(path string) {
-	dir, err := os.Open(filepath.Dir(path))
+	dir, err := os.Open(folderOf(path))
 	if err != nil {
 		return // the write will report the problem
 	}
@@ -81,7 +81,7 @@ func removeStaleTemps(path string) {
 		if !ours || !isTemp || digits == "" || strings.Trim(digits, "0123456789") != "" {
 			continue
 		}
-		name = filepath.Join(filepath.Dir(path), name)
+		name = siblingPath(path, name)
 		if f, err := os.Open(name); err == nil {
 			free := tryLock(f)
 			f.Close()
