@@ -13,6 +13,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"synod/internal/testenv"
+	"synod/internal/testenv/userdirs"
 	"synod/presets/maelstrom/maelstromtest"
 	"synod/ui/internal/modelcheck/searchplan"
 	"synod/ui/internal/widget/terminal"
@@ -48,7 +49,7 @@ func TestMain(m *testing.M) {
 	if checkout := os.Getenv(sourceVariable); checkout != "" {
 		site.Carried = os.DirFS(checkout) // as package main does
 	}
-	testscript.Main(m, map[string]func(){
+	testscript.Main(userdirs.Isolate(m), map[string]func(){
 		"synod":    func() { os.Exit(Main(os.Args[1:], os.Stdin, os.Stdout, os.Stderr)) },
 		"node":     func() { os.Exit(maelstromtest.Main(os.Args[1])) },
 		"register": runStarterProgram,

@@ -13,6 +13,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"synod/internal/testenv/userdirs"
 )
 
 // waitTimeout bounds every wait. Only failing tests reach it.
@@ -36,7 +38,7 @@ func TestMain(m *testing.M) {
 		fmt.Printf("%s\n", out)
 		os.Exit(1)
 	}
-	code := m.Run()
+	code := userdirs.Isolate(m).Run()
 	os.RemoveAll(dir)
 	os.Exit(code)
 }

@@ -11,6 +11,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/adrg/xdg"
+
 	"synod/ui/internal/storage/userdata"
 )
 
@@ -25,15 +27,11 @@ type cache struct {
 
 // userCache returns the cache of the running executable.
 var userCache = sync.OnceValue(func() cache {
-	dir, err := os.UserCacheDir()
-	if err != nil {
-		return cache{}
-	}
 	sum, err := hashExecutable()
 	if err != nil {
 		return cache{}
 	}
-	return cache{filepath.Join(dir, "synod", "web"), fmt.Sprintf("%.12x-", sum)}
+	return cache{filepath.Join(xdg.CacheHome, "synod", "web"), fmt.Sprintf("%.12x-", sum)}
 })
 
 func hashExecutable() ([]byte, error) {

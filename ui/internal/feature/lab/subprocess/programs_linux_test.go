@@ -18,6 +18,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/enginetest"
+	"synod/internal/testenv/userdirs"
 	"synod/presets/maelstrom"
 	"synod/presets/maelstrom/maelstromtest"
 )
@@ -25,7 +26,7 @@ import (
 // The test binary doubles as the programs under test.
 func TestMain(m *testing.M) {
 	if len(os.Args) < 3 || os.Args[1] != "program" {
-		os.Exit(m.Run())
+		os.Exit(userdirs.Isolate(m).Run())
 	}
 	switch os.Args[2] {
 	case "sleeps":

@@ -1,0 +1,9 @@
+package export_test
+
+import (
+	"testing"
+
+	"synod/internal/testenv/userdirs"
+)
+
+func TestMain(m *testing.M) { userdirs.Isolate(m).Run() }

@@ -1,0 +1,9 @@
+package quiz_test
+
+import (
+	"testing"
+
+	"synod/internal/testenv/userdirs"
+)
+
+func TestMain(m *testing.M) { userdirs.Isolate(m).Run() }
