@@ -173,6 +173,9 @@ func buildSetup(cfg engine.Config, ask func(*Memory) Programs) (engine.Setup, er
 		s.Nodes = append(s.Nodes, engine.NodeSpec{ID: id, Role: "node", Begins: true, Node: p})
 	}
 	s.Nodes, s.Properties = append(s.Nodes, provided...), buildProperties(load, o)
+	if users, ok := programs.(FileUsers); ok {
+		s.Properties = withoutVerdictOnLeftovers(s.Properties, users, cfg)
+	}
 	return s, nil
 }
 

@@ -132,6 +132,8 @@ func (a *app) gradeProgram(ctx context.Context, workload, folder string, command
 		return d, err
 	}
 	defer programs.Close()
+	programs.OnLeftovers(func(string) { programs.Interrupt() })
+
 	ctx, cancel := context.WithTimeoutCause(ctx, f.timeout, fmt.Errorf("the time limit of %s", f.timeout))
 	defer cancel()
 	o := stress.Options{Seed: f.seed, Runs: f.runs, Seen: interruptAfter(ctx, programs)}
@@ -139,6 +141,9 @@ func (a *app) gradeProgram(ctx context.Context, workload, folder string, command
 	g, err := stress.Grade(ctx, forkPrograms(programs), workload, f.settings(), o)
 	d.Tried = &gradeEffort{g.Trials, g.Runs, g.Steps, f.seed}
 	switch undecided := maelstrom.Undecided(""); {
+	case programs.Leftovers() != "":
+		d.Undecided, d.Problem = true, a.sanitize(describeNoVerdict(programs.Leftovers()))
+		return d, nil
 	case errors.As(err, &undecided) && ctx.Err() == nil:
 		d.Undecided, d.Problem = true, a.sanitize(err.Error())
 		return d, nil

@@ -139,17 +139,27 @@ func (a *app) wrapWithPrograms(cmd *cobra.Command, o *ownFlags) {
 		switch {
 		case cmd.Name() == "check" || cmd.Name() == "walk":
 			defer a.programs.startTimeLimit()()
+			defer a.programs.stopAtLeftovers()()
 		case !a.hasScreen():
 			defer tui.OnSignal(func(by tui.Ended) {
 				programs.Close()
 				os.Exit(by.Status())
 			})()
 		}
+		if cmd.Name() == "run" {
+			programs.OnLeftovers(func(string) {}) // they are reported after the last step
+		}
 		presets.Ask(programs.With)
 		if args, err = a.prepareOwnScenario(cmd, o, args); err != nil {
 			return err
 		}
-		return a.explainInterruption(stripGeneratedPosition(run(cmd, args)))
+
+		err = run(cmd, args)
+		givesVerdict := slices.Contains([]string{"run", "check", "walk"}, cmd.Name())
+		if leftovers := programs.Leftovers(); leftovers != "" && givesVerdict {
+			return a.refuseVerdict(leftovers)
+		}
+		return a.explainInterruption(stripGeneratedPosition(err))
 	}
 }
 

@@ -116,6 +116,8 @@ func (a *app) runSearch(ctx context.Context, plan *searchPlan) (*explore.Report,
 	r, err := plan.search(ctx, plan.world, plan.options)
 	sys := plan.world.System()
 	switch {
+	case a.programs.Leftovers() != "":
+		return &explore.Report{Stopped: a.programs.Leftovers(), Network: sys.Config().Network}, a.programs.withholdReport()
 	case err != nil && ctx.Err() != nil:
 		return &explore.Report{Stopped: context.Cause(ctx).Error(), Network: sys.Config().Network}, nil
 	case err != nil:
@@ -139,6 +141,10 @@ func (a *app) runWalks(ctx context.Context, ss *searchStart, w *engine.World, o 
 	ctx, stop := a.programs.limitSearch(ctx)
 	defer stop()
 	r, err := walkFrom(ctx, ss, w, o)
+	if a.programs.Leftovers() != "" {
+		return a.programs.undecidedWalks(w.System(), o.Seed)
+	}
+
 	props := w.System().Properties()
 	if err != nil && ctx.Err() != nil {
 		return &explore.WalkReport{Seed: o.Seed, Score: make(engine.Score, len(props)), Stopped: context.Cause(ctx).Error()}, nil
@@ -219,9 +225,17 @@ func (a *app) runDeepSearch(ss *searchStart, sf *searchFlags) error {
 	ctx := a.programs.ctx
 	found, err := stress.Search(ctx, forkPrograms(a.programs.Programs), o)
 	a.progress.clear()
+	if a.programs.Leftovers() != "" {
+		r, err := a.programs.undecidedWalks(ss.world.System(), o.Seed)
+		if err != nil {
+			return err
+		}
+		return a.printWalk(ss, r, nil, nil, sf)
+	}
 	if err != nil {
 		return usageErrorf("%w", err)
 	}
+
 	r := &explore.WalkReport{Runs: found.Runs, Steps: found.Steps, Seed: o.Seed,
 		Score: make(engine.Score, len(ss.world.System().Properties()))}
 	copy(r.Score, found.Score)

@@ -139,6 +139,7 @@ func (a *app) shrinkWithPrograms(ss *searchStart, keep string, to *outputFile, s
 		return usageErrorf("%w", err)
 	}
 	defer programs.Close()
+	programs.OnLeftovers(func(string) { programs.Interrupt() })
 
 	ctx, stop := interruptibleContext(sf.timeout)
 	defer stop()
@@ -149,6 +150,8 @@ func (a *app) shrinkWithPrograms(ss *searchStart, keep string, to *outputFile, s
 
 	finding, err := stress.Shrink(ctx, forkPrograms(programs), sys.Config(), ss.before, property)
 	switch {
+	case programs.Leftovers() != "":
+		return a.refuseVerdict(programs.Leftovers())
 	case finding == nil && ctx.Err() != nil:
 		a.warnf("not shrunk: %v stopped the replay of the run", context.Cause(ctx))
 		return cmp.Or(signalError(ctx), error(silentExit(exitUnfinished)))

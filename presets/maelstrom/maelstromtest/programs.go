@@ -85,6 +85,7 @@ var servers = map[string]func(n *node, bug string) server{
 	"gossip":          newGossip,
 	"kafka":           func(_ *node, bug string) server { return kafka{bug} },
 	"txn":             func(_ *node, bug string) server { return txn{bug} },
+	"saves":           newSaver,
 	"tso":             newTimestampIDs,
 	"ticking-counter": func(*node, string) server { return idleTicker{programs["counter"]} },
 	"spins":           func(_ *node, request string) server { return idleTicker{spinner(request)} },
@@ -107,6 +108,7 @@ var programs = map[string]handlerFunc{
 	"forgetful":   func(m message) { onQuorumRegister(m, false) }, // a read skips the write-back
 	"ends":        func(m message) { m.log = append(m.log, "no such thing"); m.ended = true },
 	"noise":       func(m message) { m.out = append(m.out, "hello"); m.reply("echo_ok", "echo", m.body["echo"]) },
+	"logs":        onLoggedRequest,
 	"mute":        func(message) {},
 	"refuses":     func(m message) { m.reply("error", "code", 11) },
 	"unaddressed": func(m message) { m.send(m.src, fields{"type": m.kind() + "_ok"}) }, // omits in_reply_to

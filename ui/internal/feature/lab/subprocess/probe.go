@@ -53,7 +53,7 @@ func (p *Programs) askProbe(query *maelstrom.Place) (a maelstrom.Answer, answere
 	}
 	for _, at := range slices.Backward(slices.Insert(todo, 0, query)) {
 		var err error
-		if a, err = s.proc.deliver(at); err != nil {
+		if a, err = p.deliver(s.proc, at); err != nil {
 			s.proc.destroy()
 			return a, false
 		}

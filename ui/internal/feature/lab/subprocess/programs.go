@@ -16,6 +16,8 @@ type Programs struct {
 	shared *sharedState
 	fast   bool // see Fork
 
+	isInvestigator bool // it is the fork that Investigate uses
+
 	mu       sync.Mutex
 	memory   *maelstrom.Memory // the responses so far
 	recorded *maelstrom.Memory // the responses stored in a recording, or nil
@@ -30,7 +32,9 @@ type Programs struct {
 type sharedState struct {
 	root        *Programs
 	launcher    *launcher
+	files       *fileTracker
 	warn        func(string)
+	onLeftovers func(description string)
 	interrupted atomic.Bool
 	warned      atomic.Bool // the user knows that runs may not repeat
 
@@ -60,6 +64,18 @@ func New(command []string, dir string, warn func(string)) (*Programs, error) {
 	if shared.launcher, err = newLauncher(command, dir, &shared.interrupted); err != nil {
 		return nil, err
 	}
+
+	watcher, err := newFileWatcher(command, dir)
+	if err != nil {
+		warn(fmt.Sprintf("cannot watch the program's files (%v), so one that another run has left may change a verdict", err))
+	}
+	shared.files = newFileTracker(watcher)
+
+	var warned sync.Once
+	shared.onLeftovers = func(description string) {
+		warned.Do(func() { warn("the program has read " + description + ", so no property is judged from here on") })
+	}
+
 	shared.root = newPrograms(shared, false)
 	return shared.root, nil
 }
@@ -151,6 +167,7 @@ func (p *Programs) Close() {
 	}
 	p.closePool()
 	s.launcher.close()
+	s.files.noteEventsThen(s.files.watcher.close)
 }
 
 func (p *Programs) closePool() {
@@ -189,7 +206,7 @@ func (p *Programs) Ask(to *maelstrom.Place, ahead bool) (maelstrom.Answer, strin
 	if err != nil {
 		return maelstrom.Answer{}, err.Error()
 	}
-	a, err := proc.deliver(to)
+	a, err := p.deliver(proc, to)
 	if err != nil {
 		proc.destroy()
 		return a, err.Error()
@@ -209,10 +226,24 @@ func (p *Programs) Ask(to *maelstrom.Place, ahead bool) (maelstrom.Answer, strin
 		p.warnOnce(busyWaits)
 	case proc.realClockAdvice != "":
 		p.warnOnce("this program uses the real clock, so its runs are slow and may not repeat; " + proc.realClockAdvice)
-	case before != "" && !p.fast:
+	case before != "" && !p.fast && p.Leftovers() == "":
 		p.warnOnce(fmt.Sprintf("this program responds differently to the same inputs: %s; %s", before, proc.guessRandomSource()))
 	}
 	return a, ""
+}
+
+// deliver gives a process the last input of a history, and keeps track of the files that it uses.
+func (p *Programs) deliver(proc *process, to *maelstrom.Place) (maelstrom.Answer, error) {
+	_, begins := to.Begins()
+	end := p.shared.files.track(proc, activity{isStarting: begins, isInvestigating: p.isInvestigator})
+	a, err := proc.deliver(to)
+	end()
+
+	p.reportLeftovers()
+	if p.shared.interrupted.Load() { // perhaps because of a leftover, on which the response may depend
+		return a, ErrEnded
+	}
+	return a, err
 }
 
 func (p *Programs) warnOnce(line string) {
@@ -255,7 +286,7 @@ func (p *Programs) processAt(at *maelstrom.Place) (proc *process, diff string, e
 		}
 	}
 	for _, k := range slices.Backward(todo) {
-		a, err := proc.deliver(k)
+		a, err := p.deliver(proc, k)
 		if err != nil {
 			proc.destroy()
 			return nil, "", err

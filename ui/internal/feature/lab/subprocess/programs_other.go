@@ -29,5 +29,17 @@ func (*process) guessRandomSource() string { return "" }
 
 func (*process) deliver(*maelstrom.Place) (a maelstrom.Answer, err error) { return a, errNotLinux }
 
+type fileWatcher struct{}
+
+func newFileWatcher([]string, string) (*fileWatcher, error) { return &fileWatcher{}, errNotLinux }
+
+func (*fileWatcher) takeEvents() []fileEvent { return nil }
+
+func (*fileWatcher) isInCommand(string) bool { return false }
+
+func (*fileWatcher) shorten(path string) string { return path }
+
+func (*fileWatcher) close() {}
+
 // Overlay returns an error: programs can be stepped only on Linux.
 func Overlay() (string, error) { return "", errNotLinux }
