@@ -67,20 +67,38 @@ func cutNote(line string) string {
 // commentSign matches the # that starts a comment: at the start of a line, or after a space.
 var commentSign = regexp.MustCompile(`(?:^|[\s\p{Z}\p{Cf}])#`)
 
-// StripComment removes the comment of a line, and trims the rest. A link without a site starts with # too, and so does a
-// number on a slide, as in "Lecture #3". A duration is a note for the speaker.
+// StripComment removes the comment of a line, and trims the rest. A link without a site starts with # too, and a slide
+// may have one in its text.
 func StripComment(line string) string {
 	line = strings.TrimFunc(line, usertext.Unseen)
 	_, isSlide := cutSlideMark(line)
 	for _, sign := range commentSign.FindAllStringIndex(line, -1) {
 		rest := line[sign[1]:]
-		isNumber := isSlide && strings.IndexFunc(rest, unicode.IsDigit) == 0 && !duration.MatchString(rest)
-		if !isNumber && !bareLink.MatchString(rest) {
+		isText := isSlide && isSignOfSlide(line[:sign[1]-1], rest)
+		if !isText && !bareLink.MatchString(rest) {
 			return strings.TrimFunc(line[:sign[0]], usertext.Unseen)
 		}
 	}
 	return line
 }
+
+// isSignOfSlide reports whether the # between two parts of a slide's line belongs to its text, as in "Lecture #3" and
+// "the # of replicas". A speaker's note must never reach the audience, so any doubt makes it a note.
+func isSignOfSlide(before, after string) bool {
+	if strings.IndexFunc(after, unicode.IsDigit) == 0 {
+		return !duration.MatchString(after)
+	}
+	meansNumber := midSentence.MatchString(before) && strings.HasPrefix(after, " of ") && !strings.HasPrefix(after, " of course")
+	return meansNumber || unfinished.MatchString(before)
+}
+
+var (
+	// midSentence matches a text that ends with one space, and not with the end of a sentence.
+	midSentence = regexp.MustCompile(`[^\s.!?…] $`)
+
+	// unfinished matches a text that ends with one space after a word or a sign that needs something to follow.
+	unfinished = regexp.MustCompile(` ([Tt]he|[=≠<>≤≥+×]) $`)
+)
 
 // bareLink matches the start of the run in a link.
 var bareLink = regexp.MustCompile(`^run\d+=`)

@@ -99,6 +99,16 @@ func TestNumberSignOnASlideIsTextUnlessADurationFollows(t *testing.T) {
 			t.Errorf("got %q, want it without the note %q", got, note)
 		}
 	}
+	for _, line := range []string{"== N is the # of replicas.", "== Latency against # of nodes", "== # of votes", "== W = # acks", "== Press the # key"} {
+		if got := StripComment(line + " # a note"); got != line {
+			t.Errorf("got %q, want %q", got, line)
+		}
+	}
+	for _, line := range []string{"== Sides # a secret", "== Sides # of course not", "== Sides    # of the two, the left"} {
+		if got := StripComment(line); got != "== Sides" {
+			t.Errorf("%q: got %q, want it without its note", line, got)
+		}
+	}
 	if got := StripComment("one-round #3 in the book"); got != "one-round" {
 		t.Errorf("got the scene %q, want one-round", got)
 	}
