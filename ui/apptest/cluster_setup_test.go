@@ -14,7 +14,7 @@ import (
 func TestSetupStartsAnotherCluster(t *testing.T) {
 	withCluster(t, "quorum", Options{}, func(p *program) {
 		p.wait(3*time.Second).press("space").press("e").expect("◂   3 ▸  N", "R + W = 4 > N = 3", "enter new cluster")
-		p.press("down", "down", "right", "right").expect("◂   5 ▸  nodes", "◂   5 ▸  N", "R + W = 4 ≤ N = 5: a read can miss")
+		p.press("down", "down", "right", "right").expect("◂   5 ▸  nodes", "◂   5 ▸  N", "R + W = 6 > N = 5")
 		p.press("enter").expect("New cluster: nodes is now 5", "‖ paused")
 		if n := len(p.world().System().Hosts()); n != 7 || p.step() != 0 {
 			t.Errorf("got %d hosts at step %d, want 7 at step 0", n, p.step())

@@ -2,6 +2,7 @@ package session
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"synod/engine"
@@ -22,14 +23,14 @@ func OpenFreePlay(protocol, overrides string, seed uint64, protocols script.Regi
 	if err != nil {
 		return nil, err
 	}
-	changed, _, err := defaults.Under(overrides, protocols)
+	changed, err := overrideCluster(defaults, overrides, protocols)
 	if err != nil {
 		return nil, err
 	}
 
 	// The title lists the overrides, apart from those of an opening, which the user has not chosen.
 	if others, hasOpening := playbook.CutOpening(changed.Head.Protocol, overrides); hasOpening {
-		plain, _, err := defaults.Under(others, protocols)
+		plain, err := overrideCluster(defaults, others, protocols)
 		if err != nil {
 			return nil, err
 		}
@@ -48,6 +49,23 @@ func OpenFreePlay(protocol, overrides string, seed uint64, protocols script.Regi
 	s.Sim.Clients = true
 	s.HandToScheduler() // switches to simulated time
 	return s, nil
+}
+
+// overrideCluster applies overrides to a default cluster, whose quorums stay a majority unless the overrides set them.
+// The title lists only the overrides.
+func overrideCluster(defaults *script.Script, overrides string, protocols script.Registry) (*script.Script, error) {
+	w, err := defaults.World(protocols)
+	if err != nil {
+		return nil, err
+	}
+
+	resized := playbook.FindQuorums(w.System(), "").Resize(overrides)
+	changed, _, err := defaults.Under(resized+overrides, protocols)
+	if err != nil {
+		return nil, err
+	}
+	changed.Head.Title = strings.Replace(changed.Head.Title, script.OverridesInTitle+resized, script.OverridesInTitle, 1)
+	return changed, nil
 }
 
 // defaultCluster returns a script that has only a header: that of a protocol's or a real system's free play.

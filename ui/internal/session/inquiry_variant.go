@@ -10,6 +10,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/engine/variant"
+	"synod/ui/internal/freeplay/playbook"
 	"synod/ui/internal/modelcheck/searchplan"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/session/debugger"
@@ -174,13 +175,26 @@ func describeChanges(p *engine.Protocol, from, to engine.Config) string {
 	}
 	for _, q := range p.Params {
 		if a, b := formatParam(from, q.Name), formatParam(to, q.Name); a != b {
-			out = append(out, q.Name+" is now "+b+", not "+a)
+			out = append(out, describeParamChange(p, q.Name, a, b))
 		}
 	}
 	if from.Network != to.Network {
 		out = append(out, "the network is now "+to.Network.String()+", not "+from.Network.String())
 	}
 	return narrate.Clean(strings.Join(out, "; "))
+}
+
+// describeParamChange describes the change of a parameter, in the words of the setup form if that has a switch for it.
+func describeParamChange(p *engine.Protocol, param, from, to string) string {
+	for _, s := range playbook.Of(p.Name).Switches {
+		switch {
+		case s.Param == param && from == s.Off && to == s.On:
+			return s.Name + " is now on"
+		case s.Param == param && from == s.On && to == s.Off:
+			return s.Name + " is now off"
+		}
+	}
+	return param + " is now " + to + ", not " + from
 }
 
 func formatParam(c engine.Config, name string) string {

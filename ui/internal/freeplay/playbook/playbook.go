@@ -18,10 +18,11 @@ var files embed.FS
 // Playbook is what free play offers for one protocol.
 type Playbook struct {
 	Switches     []Switch
-	Slow         *Slowdown // nil if there is none
-	Opening      *Opening  // nil if there is none
-	Rules        []string  // the IDs of the classic rules, which the setup form lists as switches
-	Reported     []string  // the IDs of properties that free play does not promise, but that the JSON of a sample run lists
+	Majorities   Majorities // may be zero
+	Slow         *Slowdown  // nil if there is none
+	Opening      *Opening   // nil if there is none
+	Rules        []string   // the IDs of the classic rules, which the setup form lists as switches
+	Reported     []string   // the IDs of properties that free play does not promise, but that the JSON of a sample run lists
 	Consequences []Consequence
 	Challenges   []Challenge
 	Sequel       Sequel // may be zero

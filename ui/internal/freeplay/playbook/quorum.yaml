@@ -2,6 +2,7 @@ switches:
   - {name: sloppy quorum, param: stand-in, on: fallback, off: none, raises: {nodes: n + 2}, help: "The next node on the ring stores a hint for a replica that is down, and hands it off later."}
   - {name: read repair, param: repair, on: after, off: none, help: "After a read, the coordinator updates the replicas that were behind."}
   - {name: last write wins, param: versions, on: lww, off: dotted, help: "Timestamps replace version vectors, so one of two concurrent writes is lost."}
+majorities: {params: [r, w, dw], of: n * centres}
 opening: {param: opening, value: conflict, when: 'ring == "dynamo" && versions in ["dotted", "lww"] && clients > 1 && n > 1'}
 rules: [compare-versions, persist-before-ack]
 reported: [WRITES-MEET]

@@ -16,7 +16,7 @@ type Switch struct {
 	Param      string
 	On, Off    string
 	// Raises maps integer parameters to the least value at which the switch has an effect, as an
-	// expression over the parameters. Switching it on raises them.
+	// expression over the parameters. Switching it on raises those that the user has not chosen.
 	Raises map[string]string
 }
 

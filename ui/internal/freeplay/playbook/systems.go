@@ -84,6 +84,7 @@ func CompareWithDefaults(sys *engine.System) []vocabulary.Difference {
 
 	var departures, kept []vocabulary.Difference
 	for _, d := range s.Defaults {
+		d.With = scaleMajorities(d.With, sys)
 		if actual := d.findDepartures(sys.Config()); actual != nil {
 			text := fmt.Sprintf("This run departs from a default, with %s. %s", strings.Join(actual, " and "), d.Text)
 			departures = append(departures, vocabulary.Difference{Text: text, Source: d.Source})

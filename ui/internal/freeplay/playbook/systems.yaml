@@ -86,7 +86,7 @@
   properties: [NO-SILENT-LOSS, CONVERGE, ACK-DURABLE, BOUNDED-SIBLINGS, HONEST]
   defaults:
     - with: r=2 w=2 dw=2 pr=0 pw=0
-      text: Reads and writes wait for two of three vnodes, which may be fallbacks.
+      text: Reads and writes wait for a majority of the N vnodes, which may be fallbacks.
       source: basho/riak_kv, riak_kv_app.erl
     - with: notfound-ok=true basic-quorum=false
       text: A vnode that lacks the key counts towards a read's quorum.

@@ -197,7 +197,7 @@ func (r reader) readSetting(overrides string) ParsedLine {
 
 // CheckSetting returns an error if no cluster can start with a system's settings and some overrides.
 func CheckSetting(overrides string, sys *engine.System) error {
-	config, err := script.Changed(sys, overrides)
+	config, err := playbook.FindQuorums(sys, "").Change(overrides)
 	if err == nil {
 		_, err = engine.New(sys.Protocol(), config)
 	}

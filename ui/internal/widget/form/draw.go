@@ -31,7 +31,13 @@ func (f *Form) Draw(h overlay.Host, c *canvas.Canvas) {
 		style = canvas.Danger
 	}
 	drawNote(inside, 0, f.consequence.Say, style.Bold())
-	drawNote(inside, free-noteRows, f.focusedHelp(), canvas.Plain)
+
+	helpStyle := canvas.Plain
+	if f.notice != "" {
+		helpStyle = canvas.Fresh
+	}
+	drawNote(inside, free-noteRows, f.focusedHelp(), helpStyle)
+
 	visible := max(1, min(rows, free-2*noteRows))
 	first := pane.FirstVisibleLine(f.focus, visible, rows)
 	for i := range visible {

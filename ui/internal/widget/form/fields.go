@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"synod/engine"
-	"synod/engine/script"
 	"synod/ui/internal/freeplay/playbook"
 	"synod/ui/internal/freeplay/sim"
 	"synod/ui/internal/narrate"
@@ -19,6 +18,7 @@ import (
 type field struct {
 	label, help    string
 	value, initial int
+	isChosen       bool // the user has set it in this form
 
 	number *engine.Param
 	named  *playbook.Switch
@@ -45,7 +45,8 @@ func listFields(sys *engine.System, network *sim.Settings, book *playbook.Playbo
 		case p.Kind != engine.Int:
 		case slices.Contains(quorumParams, p.Name):
 			name := strings.ToUpper(p.Name) + ": "
-			add(field{label: name + strings.TrimPrefix(p.Help, name), value: config.Int(p.Name), number: p}, false)
+			meaning, _, _ := strings.Cut(strings.TrimPrefix(p.Help, name), "; by default") // that default is a file's
+			add(field{label: name + meaning, value: config.Int(p.Name), number: p}, false)
 		case fields == nil || countsRole(protocol, p.Name):
 			add(field{label: p.Name, help: widget.AsSentence(p.Help), value: config.Int(p.Name), number: p}, false)
 		}
@@ -88,19 +89,22 @@ func (f *field) formatOverride() string {
 	return [...]string{"-", "+"}[f.value] + f.rule
 }
 
-// formatOverrides returns the fields that the user has changed.
+// formatOverrides returns the fields that the user has changed. It leaves out the quorums that follow N.
 func (f *Form) formatOverrides() string {
 	var words []string
 	for _, field := range f.fields {
-		if field.value != field.initial && field.slow == nil {
+		if field.value != field.initial && field.slow == nil && !f.followsN(&field) {
 			words = append(words, field.formatOverride())
 		}
 	}
 
-	// A number that has followed another one would follow it back, although the form shows it unchanged.
+	// A number that the form shows unchanged must not follow another one after all.
 	for _, field := range f.fields {
-		hasFollowed := field.number != nil && !f.sys.Config().Given(field.number.Name) && strconv.Itoa(field.initial) != field.number.Default
-		if len(words) > 0 && hasFollowed && field.value == field.initial {
+		if field.number == nil || field.value != field.initial || f.followsN(&field) || len(words) == 0 {
+			continue
+		}
+		hasFollowed := !f.sys.Config().Given(field.number.Name) && strconv.Itoa(field.initial) != field.number.Default
+		if hasFollowed || f.quorums.Follows(field.number.Name) {
 			words = append(words, field.formatOverride())
 		}
 	}
@@ -127,11 +131,10 @@ func (f *Form) adjustField(by int) {
 		changed.value = 1 - changed.value
 	} else {
 		changed.value = max(changed.number.Min, min(changed.number.Max, changed.value+by))
-		f.keepQuorumsPossible(by)
 	}
-	if changed.named != nil && changed.value == 1 {
-		f.raiseNumbers(changed.named)
-	}
+
+	changed.isChosen, f.notice = true, ""
+	f.updateDependents(by)
 	f.updateConsequence()
 }
 
@@ -143,7 +146,7 @@ func (f *Form) Fill(overrides string) bool {
 		if row < 0 {
 			return false
 		}
-		f.focus = row
+		f.focus, f.fields[row].isChosen = row, true
 		f.adjustField(value - f.fields[row].value)
 	}
 	return true
@@ -176,7 +179,7 @@ func (f *Form) typeDigit(digit int) {
 		f.untyped = slices.Clone(f.fields)
 	}
 	copy(f.fields, f.untyped) // the 1 of 12 must not leave the quorums at 1
-	f.typed = 10*f.typed + digit
+	f.typed, f.notice = 10*f.typed+digit, ""
 	f.updateConsequence()
 	if f.typed < field.number.Min || f.typed > field.number.Max {
 		f.consequence = playbook.Consequence{
@@ -186,45 +189,10 @@ func (f *Form) typeDigit(digit int) {
 		f.typed = 0
 		return
 	}
+	field.isChosen = true
 	f.adjustField(f.typed - field.value)
 	if 10*f.typed > field.number.Max {
 		f.typed = 0
-	}
-}
-
-// keepQuorumsPossible keeps R and W at most N, and N at most the size of the cluster, which is the
-// first field.
-func (f *Form) keepQuorumsPossible(by int) {
-	n := f.findNumber("n")
-	for range 2 { // a change of R, W or the size may pass through N
-		keepOrdered(f.findNumber("r"), n, by)
-		keepOrdered(f.findNumber("w"), n, by)
-		keepOrdered(n, &f.fields[0], by)
-	}
-}
-
-// keepOrdered makes the number low at most the number high. After an increase it raises high, and
-// after a decrease it lowers low.
-func keepOrdered(low, high *field, by int) {
-	switch {
-	case low == nil || high == nil || low.value <= high.value:
-	case by > 0:
-		high.value = low.value
-	default:
-		low.value = high.value
-	}
-}
-
-// raiseNumbers raises the numbers without which a switch would have no effect.
-func (f *Form) raiseNumbers(s *playbook.Switch) {
-	sys, err := f.changedSystem()
-	if err != nil {
-		return
-	}
-	for i := range f.fields {
-		if field := &f.fields[i]; field.number != nil {
-			field.value = max(field.value, min(field.number.Max, s.Least(field.number.Name, sys)))
-		}
 	}
 }
 
@@ -238,7 +206,7 @@ func (f *Form) findNumber(name string) *field {
 
 // changedSystem returns the system that the current values describe.
 func (f *Form) changedSystem() (*engine.System, error) {
-	config, err := script.Changed(f.sys, f.formatOverrides())
+	config, err := f.quorums.Change(f.formatOverrides())
 	if err != nil {
 		return nil, err
 	}

@@ -24,6 +24,7 @@ type Form struct {
 	host    Host
 	sys     *engine.System // as it was when the form opened
 	book    *playbook.Playbook
+	quorums playbook.Quorums
 	fields  []field
 	actions []Action
 	focus   int     // counts all rows
@@ -31,6 +32,7 @@ type Form struct {
 	untyped []field // the fields before its first digit
 
 	consequence playbook.Consequence // of the current values, or what is wrong with them
+	notice      string               // says which other fields the last change has changed
 }
 
 // Host is what the form needs from the shell to switch to the prompt for raw settings, and back.
@@ -56,7 +58,7 @@ func IdleAction(start func(Changes) prompt.Result) Action {
 
 // Changes is what the user has set.
 type Changes struct {
-	Overrides string             // of the configuration, such as "r=1 -read-index"
+	Overrides string             // of the configuration, such as "r=1 -read-index"; without the quorums that follow N
 	Slow      *playbook.Slowdown // the one that is switched on, or nil
 	Idle      bool               // a new cluster has no automatic clients
 }
@@ -70,9 +72,9 @@ var (
 )
 
 // New returns the form for a system's configuration and, unless it is nil, for the network of a
-// cluster that runs by itself. Enter on a field performs the first action.
-func New(host Host, sys *engine.System, network *sim.Settings, actions ...Action) *Form {
-	f := &Form{host: host, sys: sys, book: playbook.Of(sys.Protocol().Name), actions: actions}
+// cluster that runs by itself. The actions must resize the same quorums. Enter on a field performs the first action.
+func New(host Host, sys *engine.System, quorums playbook.Quorums, network *sim.Settings, actions ...Action) *Form {
+	f := &Form{host: host, sys: sys, quorums: quorums, book: playbook.Of(sys.Protocol().Name), actions: actions}
 	f.fields = listFields(sys, network, f.book)
 	f.updateConsequence()
 	return f
@@ -118,7 +120,7 @@ func (f *Form) press(h overlay.Host, key string) tea.Cmd {
 // Scroll moves the focus, wrapping around.
 func (f *Form) Scroll(by int) {
 	rows := f.moreRow() + 1
-	f.focus, f.typed = ((f.focus+by)%rows+rows)%rows, 0
+	f.focus, f.typed, f.notice = ((f.focus+by)%rows+rows)%rows, 0, ""
 }
 
 func (f *Form) moreRow() int { return len(f.fields) + len(f.actions) }
@@ -158,7 +160,7 @@ func (f *Form) Click(h overlay.Host, clicked canvas.Target) tea.Cmd {
 		if t.row < 0 {
 			return nil
 		}
-		f.focus, f.typed = t.row, 0
+		f.focus, f.typed, f.notice = t.row, 0, ""
 		if t.row >= len(f.fields) {
 			return f.submit(h)
 		}
@@ -227,7 +229,11 @@ func (f *Form) ScreenReaderText() (text []string, selected string) {
 	return append(text, f.consequence.Say), selected + " " + f.focusedHelp()
 }
 
+// focusedHelp returns the text below the rows.
 func (f *Form) focusedHelp() string {
+	if f.notice != "" {
+		return f.notice
+	}
 	if f.focus < len(f.fields) {
 		return f.fields[f.focus].help
 	}
