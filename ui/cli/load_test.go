@@ -140,7 +140,7 @@ func TestRunPrintsSlidesAsTheyWillAppear(t *testing.T) {
 
 	var out, errs bytes.Buffer
 	status := Main([]string{"run", list}, strings.NewReader(""), &out, &errs)
-	if want := "== Quorums\n== N is the\n== W (# of acks) is 2.\n\n"; status != 0 || errs.String() != want {
+	if want := "== Quorums\n== N is the # of replicas.\n== W (# of acks) is 2.\n\n"; status != 0 || errs.String() != want {
 		t.Errorf("got status %d and the errors %q, want 0 and %q", status, errs.String(), want)
 	}
 	if got := out.String(); !strings.HasPrefix(got, "ok      one-round") || strings.Count(got, "\n") != 1 {
