@@ -90,7 +90,7 @@ func TestForecastDoesNotContradictADoomedRead(t *testing.T) {
 }
 
 func TestWriteAtALevelKeepsTheWarningOfSmallQuorums(t *testing.T) {
-	experiment(t, "quorum nodes=4 n=4", tui.Simulation{Seed: 96}, func(p *program) {
+	experiment(t, "quorum nodes=4 n=4 r=2 w=2", tui.Simulation{Seed: 96}, func(p *program) {
 		p.press("space").runCommands("call c1 put hat kiwi at ONE", untilQuiet, "call c2 get hat")
 		p.pressUntil("right", "the read quorum is").expectWrapped("may have missed a finished write")
 	})
