@@ -140,10 +140,24 @@ func (p peer) onProposal(from engine.NodeID, m proposal, fx *engine.Effects) pee
 		fx.Why("not-mine", "proposal", string(from), p.describeRole())
 		return p
 	}
+	if p.hasMissedMessages(m.zxid) && p.corrections.Has("broken-connection") {
+		fx.Why("broken-connection", string(from), m.zxid.String())
+		return p.becomeLooking(fx)
+	}
+
 	fx.Why("log", m.txn.String(), string(from), m.txn.describe())
 	p = p.appendTxns(m.txn)
 	fx.Send(from, ack{m.zxid})
 	return p.bindZxid(m.requestID, m.zxid)
+}
+
+// hasMissedMessages reports whether the proposal z follows a gap. A FIFO link that is blocked for long drops its oldest
+// messages, where a TCP connection would break.
+func (p peer) hasMissedMessages(z zxid) bool {
+	previous := zxid{z.epoch, z.counter - 1}
+	lacksProposal := z.counter > 1 && p.history.lastZxid().compare(previous) < 0
+	lacksNewLeader := p.currentEpoch < z.epoch
+	return p.hasFIFOLinks && (lacksProposal || lacksNewLeader)
 }
 
 // onAck records that a follower has logged a transaction, and therefore all earlier ones.

@@ -5,8 +5,8 @@ import (
 	"synod/paxos/members"
 )
 
-// client reads and writes the replicated value, one operation at a time. All of its state is
-// volatile. With "tree: true", lockClient takes its place.
+// client reads and writes the replicated value, one operation at a time. Only its last zxid
+// survives a crash. With "tree: true", lockClient takes its place.
 type client struct {
 	*cluster
 	id         engine.NodeID
@@ -37,7 +37,7 @@ func (c client) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	case engine.Fire:
 		return c.onTimeout(fx)
 	case engine.Crash:
-		return client{cluster: c.cluster, id: c.id}
+		return c.onCrash(fx)
 	}
 	m, ok := in.Body.(clientReply)
 	switch {
@@ -60,6 +60,16 @@ func (c client) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	}
 	fx.Why("read-done", m.value, string(in.From))
 	return c.complete(engine.OK, m.value, fx)
+}
+
+// onCrash keeps only the last zxid. The client continues its session after a restart, and must not go back in time.
+func (c client) onCrash(fx *engine.Effects) client {
+	left := client{cluster: c.cluster, id: c.id}
+	if c.lastZxid != (zxid{}) && c.corrections.Has("keep-last-zxid") {
+		fx.Why("keep-last-zxid", c.lastZxid.String())
+		left.lastZxid = c.lastZxid
+	}
+	return left
 }
 
 // onRefused fails an operation that had no effect.
@@ -201,7 +211,7 @@ func (c client) Fields() []engine.Field {
 	}
 	fields := []engine.Field{{ID: "waits", Text: waits}, {ID: "told", Text: told}}
 	if c.lastZxid != (zxid{}) {
-		fields = append(fields, engine.Field{ID: "seen", Text: c.lastZxid.String()})
+		fields = append(fields, engine.Field{ID: "seen", Text: c.lastZxid.String(), Durable: true})
 	}
 	return fields
 }

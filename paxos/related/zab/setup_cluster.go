@@ -20,7 +20,8 @@ type cluster struct {
 	catchUpBy        string // how to synchronize a follower whose history diverges
 	hasTree          bool   // servers keep a data tree, and clients take locks
 	resource         bool   // there is a resource that the lock protects
-	committedLog     int    // how many recent transactions the leader keeps in memory
+	hasFIFOLinks     bool
+	committedLog     int // how many recent transactions the leader keeps in memory
 	corrections      variant.Corrections
 }
 
@@ -77,6 +78,7 @@ func newCluster(cfg engine.Config) *cluster {
 		committedLog: cfg.Int("committed-log"),
 		hasTree:      cfg.Bool("tree"),
 		resource:     cfg.Bool("resource"),
+		hasFIFOLinks: cfg.Network == engine.Fifo,
 		corrections:  cfg.Corrections(),
 	}
 }

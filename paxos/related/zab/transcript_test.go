@@ -12,7 +12,7 @@ import (
 
 // Every rule must be applied in a transcript or in a random run.
 func TestTranscripts(t *testing.T) {
-	enginetest.Transcripts(t, Protocol(), "testdata", checkRandomRuns(t))
+	enginetest.Transcripts(t, Protocol(), "testdata", checkRandomRuns(t), checkOverflow(t))
 	enginetest.Phases(t, Protocol())
 }
 
@@ -28,6 +28,23 @@ c1 sync via p2
 c1 sync
 c1 write e via p2
 c1 write f`
+
+// checkOverflow cuts p2 off until its link loses the first proposal, which takes too many steps for a transcript. It
+// returns the rules of the step in which the next proposal arrives.
+func checkOverflow(t *testing.T) enginetest.Said {
+	const write = "call c1 write a\ndeliver c1>p1\ndeliver p1>p3\ndeliver p3>p1\ndeliver p1>p3\ndeliver p1>c1\n"
+	steps := "cut p1 p2\n" + strings.Repeat(write, 1+engine.FifoBuffer/2) + "drop p1>p2 proposal 1.1\nheal\ndeliver p1>p2"
+	w := enginetest.Setup{Network: engine.Fifo, Before: steps}.World(t, Protocol())
+
+	step := engine.Step{Explain: true}
+	if err := w.Try(enginetest.Choice(t, "deliver p1>p2"), &step); err != nil {
+		t.Fatal(err)
+	}
+	if got := step.After("p2").(peer); len(got.history) > 0 || got.phase != phaseLooking {
+		t.Errorf("p2 has the history %v and is in the role %q, want it empty and looking for a leader", got.history, got.describeRole())
+	}
+	return enginetest.Said{step.Whys[0].Rule: 1}
+}
 
 // lockCalls are the operations for "tree: true", where those of the register are refused.
 const lockCalls = `c1 lock door
