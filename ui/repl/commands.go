@@ -84,6 +84,8 @@ func (r *repl) execInput(typed string) {
 		r.refuse("%s", reading.Problem)
 	case reading.Definitions != nil:
 		r.printLines(reading.Definitions...)
+	case reading.Lines != nil:
+		r.execList(reading.Lines)
 	case reading.Command == "":
 		r.execScriptLine(reading)
 	case r.reader == nil || !r.execLessonCommand(reading):
@@ -112,6 +114,14 @@ func (r *repl) execNumber(number int, justListed bool) {
 		r.answerQuestion(strconv.Itoa(number))
 	default:
 		r.takeNumbered(number)
+	}
+}
+
+// execList executes the lines of a list of messages, unless a lesson refuses them.
+func (r *repl) execList(lines []string) {
+	refused := len(r.refusedLines)
+	for i := 0; i < len(lines) && len(r.refusedLines) == refused; i++ {
+		r.execScriptLine(command.ParsedLine{Line: lines[i]})
 	}
 }
 

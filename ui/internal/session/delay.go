@@ -25,7 +25,7 @@ var (
 // Delay holds back the message that c delivers, while the run goes on. Taking c releases it. Delay fails if the
 // message is not in flight or is delayed already, and in a lesson that restricts faults.
 func (s *Session) Delay(c engine.Choice) error {
-	if err := s.checkDelay(c); err != nil {
+	if err := s.CheckDelay(c); err != nil {
 		return err
 	}
 	s.revealRecording()
@@ -53,8 +53,8 @@ func (s *Session) Delay(c engine.Choice) error {
 	return nil
 }
 
-// checkDelay returns an error if the user cannot delay a delivery at the cursor.
-func (s *Session) checkDelay(delivery engine.Choice) error {
+// CheckDelay returns an error if the user cannot delay a delivery at the cursor.
+func (s *Session) CheckDelay(delivery engine.Choice) error {
 	isMessage := func(m sim.Message) bool { return m.Choice(engine.DeliverMsg) == delivery }
 	switch {
 	case s.RestrictsFaults():

@@ -18,7 +18,7 @@ import (
 	"synod/ui/internal/storage/recfile"
 )
 
-// ParsedLine is what a typed line means. At most one of Command, Line, Setting, Definitions and Problem is set.
+// ParsedLine is what a typed line means. At most one of Command, Line, Lines, Setting, Definitions and Problem is set.
 type ParsedLine struct {
 	Command  string // a command of the table, for the front end to handle
 	Argument string // the rest of that line, which fits the command
@@ -26,6 +26,7 @@ type ParsedLine struct {
 	Picture  string // what a Line such as "show versions" asks to see: "network", "grid", the name of a history, or "algorithm RULE…"
 	Setting  string // overrides such as "r=1 w=1", which need a new run
 
+	Lines       []string // one Line for each message of a list, such as "deliver P1>A1,A2"; all are possible in turn
 	Definitions []string // of the terms that the line asks about
 
 	Problem     string   // why the line is refused
@@ -56,11 +57,15 @@ type ParsedLine struct {
 //  7. Anything else is refused, with lines that would be accepted and that keep the typed nodes, roles, keys and values,
 //     or else with the usage.
 //
-// A partition of the servers also gets its clients, and a request a server that can serve it.
+// A list of messages is read before all that. A partition of the servers also gets its clients, and a request a server that can serve it.
 //
 // An operation of the protocol is never a near word, and wins over a command that cannot take the line.
 func Parse(typed string, s *session.Session, e Prompt) ParsedLine {
 	r := newReader(s, e)
+	if list, isList := r.readList(typed); isList {
+		return list
+	}
+
 	reading := r.checkRequiredArgs(r.checkOperation(typed, r.read(typed)))
 	if e != Requests {
 		reading = r.lookUp(typed, reading)

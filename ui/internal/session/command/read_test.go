@@ -135,7 +135,7 @@ func TestSlipsOfHarmlessCommandsDoNoHarm(t *testing.T) {
 }
 
 func FuzzRead(f *testing.F) {
-	for _, line := range []string{"put x 1 on B", "set r=", "set =", "kill", "c1", "drop {message}", "go go go go", "latency NaN", "run 1e99", "$1 $w"} {
+	for _, line := range []string{"put x 1 on B", "set r=", "set =", "kill", "c1", "drop {message}", "go go go go", "latency NaN", "run 1e99", "$1 $w", "deliver P1,>A1,A2 ~2"} {
 		f.Add(line, uint8(0))
 	}
 

@@ -221,7 +221,9 @@ func (r reader) listRequestReadings(d draft) (lines []string) {
 		return []string{d.format(words[0] + " " + words[1] + "-" + words[2]), d.format(words[0] + "-" + words[1] + " " + words[2])}
 	case hasThreeForTwo && r.isData(words[0]) && r.isData(words[2]):
 		return d.orderKeyAndValue(words[0], strings.ToLower(words[1]), words[2])
-	case len(required) != 1 || required[0].Name == "key" || !EndsInFreeText(d.spec) || len(words) != 2 || !r.isOneValue(args):
+	case len(required) != 1 || required[0].Name == "key" || !EndsInFreeText(d.spec) || len(words) != 2:
+		return nil
+	case !r.isOneValue(args) && !r.isValueAndNumber(words[0], words[1]):
 		return nil
 	case hasRound && isNumber(words[1]):
 		return []string{r.formatCall(d, args), d.format(hyphenate(args))}
@@ -258,6 +260,11 @@ func (d draft) orderKeyAndValue(first, preposition, second string) []string {
 // isOneValue reports whether a text looks like a value of several words, such as "green tea" or "room 101".
 func (r reader) isOneValue(text string) bool {
 	return plainWords.MatchString(text) && !slices.ContainsFunc(strings.Fields(text), func(word string) bool { return !r.isData(word) })
+}
+
+// isValueAndNumber reports whether two words are a value in any spelling, such as v1, 42 or A, and then a number.
+func (r reader) isValueAndNumber(value, number string) bool {
+	return isNumber(number) && (r.isData(value) || (len(value) == 1 && !r.namesNode(value)))
 }
 
 func hyphenate(text string) string { return strings.Join(strings.Fields(text), "-") }
