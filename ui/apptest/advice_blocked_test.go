@@ -117,6 +117,6 @@ func TestClientInTheQueueForALockIsNotBlocked(t *testing.T) {
 func TestDropStartsOnAMessageThatCanArrive(t *testing.T) {
 	experiment(t, "paxos acceptors=5", tui.Simulation{Seed: 7, Clients: true}, func(p *program) {
 		p.press("space", "g").repeat(13, "right").press("x", "2", "right", "right", "d")
-		p.expect("1  P1's Accept 1.P1 pear to A1")
+		p.expect("6  P1's Accept 1.P1 pear to A1")
 	})
 }

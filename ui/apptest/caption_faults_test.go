@@ -70,7 +70,7 @@ func TestEveryDroppedHeartbeatGetsCaption(t *testing.T) {
 			for p.world().InFlight() == 0 {
 				p.wait(100 * time.Millisecond)
 			}
-			p.press("d", "1").wait(time.Second).expect("You dropped").expectNot("paused")
+			p.press("d", "enter").wait(time.Second).expect("You dropped").expectNot("paused")
 		}
 	})
 }

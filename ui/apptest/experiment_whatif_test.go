@@ -42,7 +42,7 @@ func TestLectureGoesOnAfterAWhatIfAtAnyPress(t *testing.T) {
 
 func TestComparisonHasALedgerAPictureAndOneKeyBar(t *testing.T) {
 	experiment(t, "quorum r=1 w=1", tui.Simulation{Seed: 3}, func(p *program) {
-		p.press("space").runCommands("call c1 put k v via A").press("right", "d", "1", "d", "1").stepUntilIdle()
+		p.press("space").runCommands("call c1 put k v via A").press("right", "d", "2", "d", "3").stepUntilIdle()
 		p.runCommands("call c2 get k via B").press("B")
 		p.expectWrapped("Fault 1 is enough").expect("1  the drop of A's put to B", "→ v", "→ nothing", "reached 3 of 3", "share no node", "⊘ put lost")
 		p.expect("backspace undo").expectNot("x crash", "Without your faults ─")

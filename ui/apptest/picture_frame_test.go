@@ -151,7 +151,7 @@ func TestMenuLeavesNoPartOfTheCaption(t *testing.T) {
 func TestOwnDropIsNotBlamedOnTheNetwork(t *testing.T) {
 	p := openPreset(t, 80, 24, "basic-paxos").stepTo(1).runCommands("deliver P1>A3", "deliver P1>A2", "deliver P1>A1")
 	p.press("d", "1").expect("You dropped A1's Promise. P1 can still get its quorum.", "Neither A1 nor P1 is told").expectNot("◀◀")
-	p.press("u", "1").expect("You duplicated A2's Promise to P1.")
+	p.press("u", "2").expect("You duplicated A2's Promise to P1.")
 
 	withOwnFile(t, "synod: 1\nprotocol: paxos\n---\ncall P1 propose pear\ndrop P1>A1\n", func(p *program) {
 		p.press("G").expect("The network loses Prepare").expectNot("You dropped")

@@ -259,6 +259,10 @@ func (a *app) usuallyTakesText(key string) bool {
 
 // runKey performs the action that a key has on the screen in front.
 func (a *app) runKey(key string) tea.Cmd {
+	if b := a.front.Keys().Lookup(key); b != nil && a.runScreen.IgnoresKey(b.Action) {
+		return nil
+	}
+
 	hasDismissed := a.dismissClosing()
 	b := a.front.Keys().Lookup(key)
 	isClose := b != nil && b.Action == "close"

@@ -60,6 +60,9 @@ func (c cluster) begin(challenge *playbook.Challenge) {
 	}
 }
 
+// keyNames removes the placeholders of keys, which the screen fills in.
+var keyNames = strings.NewReplacer("{reset}", "", "{back}", "", "{client}", "", "{other turn}", "")
+
 // followHints takes each hinted move after thinking for a while, until there is a verdict. It returns
 // that, and the number of moves.
 func (c cluster) followHints(think time.Duration) (status playbook.Status, moves int) {
@@ -68,9 +71,11 @@ func (c cluster) followHints(think time.Duration) (status playbook.Status, moves
 		c.Lesson.TakeHint()
 	}
 	for waited := time.Duration(0); waited < 3*time.Minute; waited += think {
-		c.Elapse(think)
+		if !c.Lesson.Challenge().ByHand {
+			c.Elapse(think)
+		}
 		status = c.Lesson.Challenge()
-		if strings.Contains(strings.ReplaceAll(status.Text, "{reset}", ""), "{") {
+		if strings.Contains(keyNames.Replace(status.Text), "{") {
 			c.t.Errorf("got the text %q, want its expressions replaced", status.Text)
 		}
 		if status.Verdict != playbook.Open {
@@ -110,8 +115,12 @@ func TestHintsLeadToTheVerdictAtAnyPace(t *testing.T) {
 		for seed := range testenv.Pick(1, 30) {
 			status, moves := setUp(t, protocol, challenge, uint64(seed+1)).followHints(paces[seed%len(paces)])
 			wantVerdict(t, status)
-			if moves < 1 || moves > 4 {
-				t.Errorf("seed %d: moves = %d, want 1 to 4", seed+1, moves)
+			most := 4
+			if challenge.ByHand { // each delivery is a move
+				most = 10
+			}
+			if moves < 1 || moves > most {
+				t.Errorf("seed %d: moves = %d, want 1 to %d", seed+1, moves, most)
 			}
 		}
 	})

@@ -19,6 +19,8 @@ type Challenge struct {
 	LectureTitle string `yaml:"lecture-title"`
 	// Guided makes it a demonstration, which shows each hint and its move without being asked.
 	Guided bool
+	// ByHand keeps the cluster paused, because the challenge is to deliver its messages in the right order.
+	ByHand bool `yaml:"by-hand"`
 	// Offer, if set, is the condition under which a healthy cluster with the default settings suggests
 	// the challenge. The cluster can take it as it is, unless the challenge is guided.
 	Offer string

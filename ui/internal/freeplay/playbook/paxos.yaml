@@ -226,3 +226,34 @@ challenges:
       - deliver P2>A1 prepare
       - deliver P2>* accept while inflight("P1", "A2", "accept")
       - fire * retry
+
+  - title: "A race by hand: can fig overtake pear?"
+    by-hand: true
+    setup: |
+      call P1 propose pear
+      deliver all prepare
+      deliver all promise
+      call P2 propose fig
+    task: Let A1 accept pear, and still get fig chosen.
+    goal: chosen() == "fig" && field("A1", "voted") == "1.P1 pear"
+    recap: "One vote chooses nothing. A2 and A3 reported no vote, so P2 was free, and their promises block P1's Accepts."
+    lost:
+      - when: chosen() == "pear" || field("P2", "accepting") == "pear"
+        because: "pear got a second vote, or a promise told P2 of the first. {back} takes a step back."
+      - when: field("A1", "voted") != "1.P1 pear" && field("A1", "promised") != "1.P1"
+        because: "A1 has promised a higher ballot, and now refuses pear. {back} takes a step back."
+    rule: A proposer may propose its own value if no promise reports a vote.
+    hints:
+      - when: field("A1", "voted") == "-"
+        look: Start with P1's Accept to A1. {other turn} gives the numbers to the other proposer.
+        move: deliver P1>A1 accept
+      - when: inflight("P2", "A2", "prepare")
+        look: &quorum P2 needs promises from the two acceptors that have not voted.
+        move: deliver P2>A2 prepare
+      - {when: 'inflight("P2", "A3", "prepare")', look: *quorum, move: deliver P2>A3 prepare}
+      - {when: 'inflight("A2", "P2", "promise")', look: *quorum, move: deliver A2>P2 promise}
+      - {when: 'inflight("A3", "P2", "promise")', look: *quorum, move: deliver A3>P2 promise}
+      - when: inflight("P2", "A2", "accept")
+        look: &votes Now fig needs the votes of A2 and A3.
+        move: deliver P2>A2 accept
+      - {when: "true", look: *votes, move: deliver P2>A3 accept}

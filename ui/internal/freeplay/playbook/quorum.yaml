@@ -268,3 +268,39 @@ challenges:
       - when: "true"
         look: One replica is left. Write to it.
         move: call c1 put lunch apple via dev1
+
+  - title: "A race by hand: can a read go back in time?"
+    by-hand: true
+    setup: |
+      call c1 put lunch pear via dev1
+      until flight() == 0
+      call c2 get lunch via dev1
+      call c1 put lunch soup via dev1
+    task: c1 writes soup. Let c2 read soup, and then, with {client}, the older pear.
+    goal: result("c2.1") == "soup" && result("c2.2") == "pear"
+    recap: "Quorums need overlap only with a finished write. While soup is on one replica, a later read can miss it, so the store is not linearizable."
+    lost:
+      - when: result("c2.1") == "pear"
+        because: "the first read has missed soup. {back} takes a step back."
+      - when: field("dev2", "lunch") contains "soup" || field("dev3", "lunch") contains "soup"
+        because: "two replicas have soup, so every read quorum finds it. {back} takes a step back."
+      - when: result("c2.2") == "soup"
+        because: "the second read has heard from dev1 too. {back} takes a step back."
+    rule: A read returns the newest version among the first R replies.
+    hints:
+      - when: inflight("c1", "dev1")
+        look: Let soup reach dev1, and no other replica.
+        move: deliver c1>dev1
+      - when: inflight("c2", "dev1")
+        look: &first The first read must hear from dev1 and one more replica. {other turn} gives the numbers to the other client.
+        move: deliver c2>dev1
+      - {when: 'inflight("dev1", "c2")', look: *first, move: deliver dev1>c2}
+      - {when: 'result("c2.1") == "" && inflight("dev2", "dev1")', look: *first, move: deliver dev2>dev1}
+      - {when: 'result("c2.1") == ""', look: *first, move: deliver dev1>dev2 get}
+      - when: field("c2", "waits") == "-"
+        look: &second The second read must hear only from dev2 and dev3.
+        move: call c2 get lunch via dev2
+      - {when: 'inflight("c2", "dev2")', look: *second, move: deliver c2>dev2}
+      - {when: 'inflight("dev2", "c2")', look: *second, move: deliver dev2>c2}
+      - {when: 'inflight("dev3", "dev2")', look: *second, move: deliver dev3>dev2}
+      - {when: "true", look: *second, move: deliver dev2>dev3}

@@ -42,8 +42,7 @@ func TestAdviseSuggestsTheMostUsefulKeys(t *testing.T) {
 		{"its last page", scenario, changes{onLastPage}, "", false},
 		{"an open question has its own keys", scenario, changes{afterSteps(6)}, "", false},
 		{"a local view", scenario, changes{started, inLocalView}, "↓, f", false},
-		{"a selected step", scenario, changes{started, selecting}, "1-3, enter, ↓, esc", false},
-		{"messages have no numbers in the diagram", scenario, changes{started, selecting, inView(diagramView)}, "enter, ↓, esc", false},
+		{"a selected step", scenario, changes{started, selecting}, "enter, ↓, esc", false},
 
 		{"the end", scenario, changes{atEnd, onLastPage}, "g, y, q", false},
 		{"the end in a playlist", scenario, changes{atEnd, inPlaylist, onLastPage}, "g, ), y", false},

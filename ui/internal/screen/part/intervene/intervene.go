@@ -62,5 +62,6 @@ const (
 	onlyClients       Refusal = "There are only clients here, and they do not crash."
 	noDisks           Refusal = "No node of this protocol can lose its disk."
 	noClocks          Refusal = "No node of this cluster reads its clock."
+	noTimers          Refusal = "No node is waiting for a timeout."
 	noRequests        Refusal = "No client can send a request now."
 )

@@ -2,7 +2,9 @@ package runview
 
 import (
 	"synod/engine"
+	"synod/engine/timeline"
 	"synod/ui/internal/session/action"
+	"synod/ui/internal/session/whatif"
 )
 
 // This file lets one press of a step key cover the bookkeeping of simulated time; see moments.Index.IsBookkeeping.
@@ -31,7 +33,7 @@ func (r *Run) SkipForward(result action.Result) action.Result {
 func (r *Run) SkipBack() {
 	at := r.Timeline.Cursor()
 	next, _ := r.NextAction()
-	for r.Moments.IsBookkeeping(at, next) && r.Moments.DescribePause(at) == "" {
+	for r.Moments.IsBookkeeping(at, next) && r.Moments.DescribePause(at) == "" && !r.IsDeliveredByHand(at) {
 		if at.Choice.Verb != engine.Wait {
 			next = at.Choice
 		}
@@ -65,4 +67,9 @@ func (r *Run) peekPastWait(wait engine.Choice) (engine.Choice, bool) {
 		return ahead[1].At.Choice, true
 	}
 	return engine.Choice{}, false
+}
+
+// IsDeliveredByHand reports whether the step to p is a delivery that the user has picked.
+func (r *Run) IsDeliveredByHand(p *timeline.Point) bool {
+	return p.Choice.Verb == engine.DeliverMsg && r.Inputs.AuthorOf(p) == whatif.User
 }
