@@ -2,6 +2,8 @@ package apptest
 
 import (
 	"fmt"
+	"os"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -36,8 +38,32 @@ func TestGuideOwnValueSurvivesADropAndWaitsForAMajority(t *testing.T) {
 		p.press("d", "1").expect("P1 can still get its quorum")
 		p.press("B").expect("did not change the outcome", "tea is chosen")
 		p.press("esc", "backspace").expectNot("lost")
+		p.press("1", "1").expectLastStep("deliver A1>P1 promise")
 		p.press("x", "2", "x", "3", "space").wait(20 * time.Second).expect("no quorum").expectNot("★")
 		p.press("x", "3").waitFor("tea★")
+	})
+}
+
+// docs/guide/play.md, "Play a race by hand"
+func TestGuideFigOvertakesPear(t *testing.T) {
+	page, err := os.ReadFile("../../docs/guide/play.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, picture, _ := strings.Cut(string(page), "```text\n")
+	picture, _, _ = strings.Cut(picture, "\n```")
+
+	synctest.Test(t, func(t *testing.T) {
+		p := startScreen(t, 80, 24, Options{NoRecord: true}).press("n", "n", "1", "enter", "1", "2", "1", "2", "1")
+		p.press("n", "2", "enter", "2")
+		withoutTimers := strings.NewReplacer("━", "─").Replace // their lengths depend on the seed
+		for row := range strings.SplitSeq(picture, "\n") {
+			if !strings.Contains(withoutTimers(p.screenText()), withoutTimers(row)) {
+				t.Fatalf("the guide's picture has the row %q, but the screen is:\n%s", row, p.screenText())
+			}
+		}
+		p.press("3", "2", "3", "2", "3").expect("fig is chosen")
+		p.press("0", "2").expect("A2 refuses")
 	})
 }
 
