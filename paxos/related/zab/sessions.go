@@ -14,8 +14,9 @@ import (
 // watch asks for a client to be notified when a znode is deleted. Only the server that the client
 // asked knows it, and loses it in a crash.
 type watch struct {
-	client engine.NodeID
-	path   string
+	client  engine.NodeID
+	path    string
+	session string // the watch ends with it
 }
 
 // expiryTimerPrefix plus a client's name is the timer that expires that client's session.
@@ -44,8 +45,7 @@ func (p peer) onTreeRequest(from engine.NodeID, m clientRequest, fx *engine.Effe
 		fx.Send(from, p.replyFromState(m.id, children))
 		return p
 	case opExists:
-		path := args[1]
-		return p.answerExists(from, m.id, path, tree, fx)
+		return p.answerExists(m.id, watch{client: from, path: args[1], session: args[0]}, tree, fx)
 	}
 
 	update := append([]string{m.op}, args...)
@@ -63,16 +63,16 @@ func (p peer) submitWrite(m writeRequest, fx *engine.Effects) peer {
 	return p
 }
 
-// answerExists tells a client whether a znode exists, and sets a watch if it does.
-func (p peer) answerExists(from engine.NodeID, id, path string, state dataTree, fx *engine.Effects) peer {
-	if state.lookup(path).seq == 0 {
-		fx.Why("gone-already", path, string(from))
-		fx.Send(from, p.replyFromState(id, resultNoNode))
+// answerExists tells a client whether a znode exists, and sets the watch w on it if it does.
+func (p peer) answerExists(id string, w watch, state dataTree, fx *engine.Effects) peer {
+	if state.lookup(w.path).seq == 0 {
+		fx.Why("gone-already", w.path, string(w.client))
+		fx.Send(w.client, p.replyFromState(id, resultNoNode))
 		return p
 	}
-	fx.Why("watch", path, string(from))
-	p.watches = append(p.watches[:len(p.watches):len(p.watches)], watch{from, path})
-	fx.Send(from, p.replyFromState(id, resultExists))
+	fx.Why("watch", w.path, string(w.client))
+	p.watches = append(slices.Clip(p.watches), w)
+	fx.Send(w.client, p.replyFromState(id, resultExists))
 	return p
 }
 
@@ -90,6 +90,9 @@ func (p peer) applyToTree(t txn, fx *engine.Effects) (peer, string) {
 	for _, w := range p.watches {
 		switch {
 		case after.oldestSessionOf(string(w.client)) == "":
+			continue
+		case !after.isLive(w.session) && p.corrections.Has("end-watch"): // the client has restarted
+			fx.Why("end-watch", string(w.client), w.path)
 			continue
 		case after.lookup(w.path).seq > 0:
 			remaining = append(remaining, w)

@@ -72,7 +72,7 @@ func suspendsTimeout(w *engine.World, id engine.NodeID, _ string) bool {
 	if !isLockClient || c.step != stepWait {
 		return false
 	}
-	return w.Connected(id, c.via) && slices.Contains(w.Node(c.via).(peer).watches, watch{id, c.watchedPath})
+	return w.Connected(id, c.via) && slices.Contains(w.Node(c.via).(peer).watches, watch{id, c.watchedPath, c.session})
 }
 
 // isSyncingWith reports whether the message m shows progress in discovery or synchronization.

@@ -42,6 +42,9 @@ func (p peer) AppendTo(b []byte) []byte {
 	b = engine.AppendInt(b, int64(len(p.watches)))
 	for _, w := range p.watches {
 		b = engine.AppendString(engine.AppendString(b, string(w.client)), w.path)
+		if w.session != initialSessionID(w.client) && p.corrections.Has("end-watch") {
+			b = engine.AppendString(b, w.session)
+		}
 	}
 	for _, a := range p.pending {
 		b = engine.AppendInt(engine.AppendInt(engine.AppendString(b, a.id), int64(a.epoch)), int64(a.counter))
