@@ -1,0 +1,228 @@
+package story
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"testing"
+
+	"synod/presets"
+	"synod/ui/internal/freeplay/sim"
+	"synod/ui/internal/narrate/recap"
+	"synod/ui/internal/session"
+	"synod/ui/internal/session/command"
+)
+
+// This file is a catalogue of experiments that teachers do, each with the point that a teacher would make first. The points
+// are model-labelled. The test judges which finding leads, and not its wording; the oracle judges whether that is true.
+// A complaint about the order of a summary becomes an entry here before it is cured.
+
+// experiment is an entry of the catalogue.
+type experiment struct {
+	name, config string
+	seed         uint64
+	lines        string // as typed in plain mode; the automatic clients are off
+	first        recap.Kind
+	value        string // that the point is about; may be empty
+}
+
+// These points have no kind of finding yet.
+const success, otherChoice, otherEnd recap.Kind = 100, 101, 102
+
+// knownMisses may only shrink. It has the names of entries, each with "B" or "closing".
+var knownMisses = []string{
+	"Cassandra loses a replica at QUORUM: closing",
+	"Raft's leader crashes: closing",
+	"a partition hands the choice to the other proposer: B",
+	"a partition hands the choice to the other proposer: closing",
+	"a server can send but not receive: B",
+	"a server can send but not receive: closing",
+	"both sides of a partition write, with W = 1: B",
+	"one key is written on both sides of a partition: B",
+	"one key is written on both sides of a partition: closing",
+	"one replica crashes: closing",
+	"the leader crashes between two puts: closing",
+	"the proposer crashes after one vote: B",
+	"the proposer crashes after one vote: closing",
+	"two replicas crash during a put, and come back: B",
+	"two replicas crash during a put, and come back: closing",
+}
+
+var catalogue = []experiment{
+	{
+		name: "one acceptor crashes", config: "paxos", seed: 1,
+		lines: "crash A3; P1 propose pear; play 12",
+		first: success,
+	},
+	{
+		name: "two acceptors crash", config: "paxos", seed: 1,
+		lines: "crash A2; crash A3; P1 propose pear; play 20",
+		first: recap.Blocked,
+	},
+	{
+		name: "the proposer crashes after one vote", config: "paxos", seed: 1,
+		lines: "P1 propose pear; step 7; drop P1>A2 accept; drop P1>A3 accept; crash P1; play 2; crash A1; P2 propose fig; play 15",
+		first: otherChoice, value: "fig",
+	},
+	{
+		name: "a partition hands the choice to the other proposer", config: "paxos", seed: 1,
+		lines: "partition P1 A1; P1 propose pear; play 6; P2 propose fig; play 10; heal; play 30",
+		first: otherChoice, value: "fig",
+	},
+	{
+		name: "an acceptor loses its disk", config: "paxos", seed: 1,
+		lines: "crash A3; P1 propose pear; play 8; crash A2 lose=disk; restart A2; restart A3; crash A1; " +
+			"P2 propose fig; play 15; play 8",
+		first: recap.Violation,
+	},
+	{
+		name: "the leader crashes between two puts", config: "multi-paxos", seed: 1,
+		lines: "play 14; c1 put x pear; play 8; crash S1; c1 put x fig; play 60",
+		first: success,
+	},
+	{
+		name: "one key is written on both sides of a partition", config: "multi-paxos", seed: 1,
+		lines: "play 8; partition S1 c1 | S2 S3 c2; c1 put y stale via S1; play 25; c2 put y fresh; play 15; heal; play 25",
+		first: otherEnd, value: "stale",
+	},
+	{
+		name: "both followers crash", config: "multi-paxos", seed: 1,
+		lines: "play 14; crash S2; crash S3; c1 put x pear; play 30",
+		first: recap.Blocked,
+	},
+	{
+		name: "a server can send but not receive", config: "multi-paxos", seed: 2,
+		lines: "play 14; cut S1>S3; cut S2>S3; play 20; c1 put x pear; play 60",
+		first: recap.Waiting,
+	},
+	{
+		name: "one replica crashes", config: "quorum", seed: 1,
+		lines: "crash dev3; c1 put cart milk; play 12; c2 get cart; play 12",
+		first: success,
+	},
+	{
+		name: "two replicas crash during a put, and come back", config: "quorum", seed: 1,
+		lines: "crash dev2; crash dev3; c1 put shelf ivy via dev1; play 12; restart dev2; restart dev3; c2 get shelf via dev1; play 12",
+		first: recap.Failed, value: "ivy",
+	},
+	{
+		name: "R = W = 1 across a partition", config: "quorum r=1 w=1", seed: 1,
+		lines: "c1 put lunch soup; play 8; partition dev3 c2; c1 put lunch tea via dev1; play 10; c2 get lunch via dev3; play 10",
+		first: recap.Violation,
+	},
+	{
+		name: "both sides of a partition write, with W = 1", config: "quorum w=1 r=1", seed: 1,
+		lines: "partition dev1 c1; c1 put cart milk via dev1; play 10; c2 put cart eggs via dev2; play 10; heal; " +
+			"c1 get cart via dev2 at ALL; play 12",
+		first: recap.Siblings,
+	},
+	{
+		name: "the coordinator of a get crashes", config: "quorum", seed: 1,
+		lines: "c1 put cart milk; play 8; c2 get cart via dev2; step 1; crash dev2; play 20",
+		first: recap.Failed,
+	},
+	{
+		name: "the answer to a put is dropped", config: "quorum", seed: 1,
+		lines: "c1 put cart milk via dev1; step 4; drop dev1>c1; play 20; c2 get cart; play 8",
+		first: recap.Failed, value: "milk",
+	},
+	{
+		name: "Raft's leader crashes", config: "raft", seed: 1,
+		lines: "play 14; c1 append pear; play 10; crash S3; play 30; c1 append fig; play 30",
+		first: success,
+	},
+	{
+		name: "Raft's leader is cut off with its client", config: "raft", seed: 1,
+		lines: "play 14; c1 append pear; play 10; partition S3 c1; c1 append fig via S3; play 40; heal; play 30",
+		first: recap.Failed, value: "fig",
+	},
+	{
+		name: "etcd's leader is cut off, and a client reads on its side", config: "etcd", seed: 1,
+		lines: "play 25; c1 put x old; play 10; partition S1 c2; play 30; c1 put x new; play 25; c2 get x via S1; play 25",
+		first: recap.Failed,
+	},
+	{
+		name: "Kafka's leader crashes with acks=1", config: "kafka -wait-for-all", seed: 1,
+		lines: "play 6; cut R1>R2; cut R1>R3; c1 append pear; play 5; play 3; crash R1; play 30; heal; restart R1; play 20",
+		first: recap.Violation,
+	},
+	{
+		name: "the holder of a ZooKeeper lock is cut off", config: "zookeeper", seed: 1,
+		lines: "play 20; c1 lock door; play 15; c2 lock door; play 8; partition c1; play 70",
+		first: recap.FalseLock,
+	},
+	{
+		name: "GFS's answer is lost, and the client appends again", config: "gfs", seed: 1,
+		lines: "play 6; c1 append rice; play 1; step 12; cut CS1>c1; play 30; heal; c1 append rice; play 20",
+		first: recap.Duplicate,
+	},
+	{
+		name: "Cassandra loses a replica at QUORUM", config: "cassandra", seed: 1,
+		lines: "crash dev3; c1 put cart milk via dev1 at QUORUM; play 15; c2 get cart via dev1 at QUORUM; play 15",
+		first: success,
+	},
+}
+
+// perform returns a session in which the user has done the experiment.
+func (x experiment) perform(t *testing.T) *session.Session {
+	t.Helper()
+	s := startClusterFor(t, x.config, x.seed, 0)
+	s.Sim.Clients = false
+	for line := range strings.SplitSeq(x.lines, "; ") {
+		switch word, argument, _ := strings.Cut(line, " "); word {
+		case "clients":
+			s.Sim.Clients = argument == "on"
+		case "step":
+			for range command.ParseCount(argument) {
+				s.Forward()
+			}
+		case "play":
+			for range command.ParseDuration(argument) / sim.Tick {
+				s.Elapse(sim.Tick)
+			}
+		default:
+			parsed := command.Parse(line, s, command.Plain)
+			if _, problem := s.Execute(parsed.Line); problem != "" || parsed.Line == "" {
+				t.Fatalf("%s: %s", line, cmp.Or(problem, parsed.Problem))
+			}
+		}
+	}
+	return s
+}
+
+// openAtEnd returns a replay of what a session has recorded, at its last step.
+func openAtEnd(t *testing.T, s *session.Session) *session.Session {
+	t.Helper()
+	replay, err := session.Open(recordingOf(t, s), presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for replay.Begin(); replay.NextUnrevealedMove() != nil; {
+		replay.FollowScript()
+	}
+	return replay
+}
+
+func TestFirstPointLeads(t *testing.T) {
+	for _, x := range catalogue {
+		t.Run(x.name, func(t *testing.T) {
+			t.Parallel()
+			s := x.perform(t)
+			comparison, closing := s.Inquiry.CompareWithoutFaults(), Close(openAtEnd(t, s))
+
+			judge := func(side, headline string, findings []recap.Finding) {
+				lead := append(slices.Clip(findings), recap.Finding{Kind: success})[0]
+				if side == "B" && lead.Kind >= recap.FewCopies && strings.Contains(headline, "changed no answer") {
+					lead.Kind = success
+				}
+
+				leads := lead.Kind == x.first && (x.value == "" || lead.Write.Value == x.value)
+				if leads == slices.Contains(knownMisses, x.name+": "+side) {
+					t.Errorf("%s: got the kind %d in %q, want %d unless it is a known miss", x.name+": "+side, lead.Kind, headline, x.first)
+				}
+			}
+			judge("B", comparison.Headline, comparison.Findings)
+			judge("closing", closing.Headline, append(closing.Statements, recap.Statement{})[0].Findings)
+		})
+	}
+}
