@@ -45,11 +45,29 @@ func (p peer) asContender(w *engine.World) card.Contender {
 // commitWait returns the leader's wait for the acks of its last transaction.
 func (p peer) commitWait(w *engine.World) progress.Wait {
 	last := p.history[len(p.history)-1]
+
+	// An ack covers all earlier transactions, so the backlog of a stalled link need not be played. It may be very long.
 	end, _ := w.Drain(func(m *engine.Message) bool {
+		switch body := m.Body.(type) {
+		case proposal:
+			return m.From == p.id && body.zxid == last.zxid
+		case ack, commit, writeRequest, syncRequest, syncReply:
+			return false
+		}
 		return (m.From == p.id && p.peers.Index(m.To) >= 0) || (m.To == p.id && p.peers.Index(m.From) >= 0)
 	})
 
-	logged := end.Node(p.id).(peer).peersWithLog(len(p.history))
+	// The acks are only counted, since their delivery would commit that backlog.
+	leader := end.Node(p.id).(peer)
+	logged := leader.peersWithLog(len(p.history))
+	for _, e := range end.Flight() {
+		body, isAck := e.Body.(ack)
+		canArrive := isAck && body.zxid == last.zxid && e.To == p.id && end.Blocked(e.Message) == ""
+		if canArrive && leader.isLeader() && leader.phases[p.peers.Index(e.From)] >= phaseSync {
+			logged |= p.peers.Bit(e.From)
+		}
+	}
+
 	wait := card.MajorityWait(w, p.id, p.peers, p.peers.All(), p.peersWithLog(len(p.history)), logged)
 	wait.Goal = "commit transaction " + last.zxid.String()
 	wait.Reply = progress.Noun{One: "ack", Many: "acks"}
