@@ -168,7 +168,7 @@ func TestPlainModeNumbersOptionsAsTheScreenDoes(t *testing.T) {
 
 func TestCompareBlamesNoFaultForARequestThatIsUnfinishedInBothRuns(t *testing.T) {
 	got := transcript(t, "fixed-pause", "goto 7", "sandbox", "crash P2", "compare")
-	if want := "With your crash, P2's propose(apple) got no result, and apple is not chosen. pear is chosen.\n"; !strings.Contains(got, want) {
+	if want := "With your crash, pear is chosen.\n"; !strings.Contains(got, want) {
 		t.Errorf("got\n%s\nwant %q in it", got, want)
 	}
 }

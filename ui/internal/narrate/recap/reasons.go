@@ -40,16 +40,98 @@ func (s Summary) Explain(f Finding) string {
 		if len(f.Request) > 1 {
 			return JoinSentences(s.explainFailure(f), NameNode(w, f.Request[0].Client)+" sent "+f.Subject+" again")
 		}
+	case OtherChoice:
+		return s.explainDefeat(f.Instead)
 	case Waiting:
-		return JoinSentences(cmp.Or(s.explainFailure(f), DescribeStranded(w, f.Request[0].Client)))
+		if rankFate(f) == lostRank && f.Write.Why != "" {
+			return narrate.WithDisplayNamesIn(w, f.Write.Why)
+		}
+		return JoinSentences(cmp.Or(describeDisruptor(f.At, s.End), s.explainFailure(f), DescribeStranded(w, f.Request[0].Client), s.describeHeld()))
 	case Failed, Retried:
-		return JoinSentences(s.explainFailure(f), narrate.WithDisplayNamesIn(w, f.Write.Why))
+		if why := JoinSentences(s.explainFailure(f), narrate.WithDisplayNamesIn(w, f.Write.Why)); why != "" {
+			return why
+		}
+		return JoinSentences(s.explainHoldUp(f))
 	case Split:
 		return f.Write.AfterHeal
 	case Uninformed:
 		return outlook.Of(w).Uninformed.Reason
-	case Duration:
-		return explainLockWait(PointsSinceCall(f.At, f.Request[0]))
+	case Handover:
+		isOtherStep := func(p *timeline.Point) bool { return p.Choice.From != engine.NodeID(f.Subject) || p.Step > f.At.Step }
+		return explainLockWait(slices.DeleteFunc(slices.Clone(s.line[1:]), isOtherStep))
+	case Stalled, OtherEnd, OtherAnswer, Duration:
+		return JoinSentences(s.explainHoldUp(f))
+	case Takeover:
+		return cmp.Or(describeDisruptor(f.At, s.End), s.DescribeComeback(), s.describeInheritedLog(f))
+	}
+	return ""
+}
+
+// explainDefeat returns the protocol's sentences on why a proposed value is not chosen, or "". If value is "", they are about
+// the first proposal that has been answered with another value.
+func (s Summary) explainDefeat(value string) string {
+	for _, f := range s.writes {
+		proposed, last := f.Write.Value, f.Request.Last()
+		if proposed == value || (value == "" && last.Outcome == engine.OK && last.Value != proposed) {
+			return narrate.WithDisplayNamesIn(s.End.State(), f.Write.Why)
+		}
+	}
+	return ""
+}
+
+// explainHoldUp returns what has happened while the first attempt at a request was open that has cost it time, or "". The
+// last state would not do, since it may have nothing to do with that.
+func (s Summary) explainHoldUp(f Finding) string {
+	op := f.Request[0]
+	open := listOpenSteps(s.End, op)
+	if open == nil {
+		return ""
+	}
+
+	w, end := s.End.State(), open[len(open)-1]
+	if why := cmp.Or(explainLockWait(open), describeDisruptor(open[0], end)); why != "" {
+		return why
+	}
+
+	timeout, silence := findTimeout(open, op), ""
+	if timeout >= 0 {
+		before := open[timeout].Parent.State()
+		silence = cmp.Or(explainSilence(open[:timeout+1], op), describeLackOfQuorum(before, op, f.Write))
+	}
+
+	// Any crash may cost time, but a failure is put down only to that of the leader.
+	crash := slices.IndexFunc(open, func(p *timeline.Point) bool {
+		return p.Choice.Verb == engine.CrashHost && (op.Outcome == engine.OK || p.Choice.From == FindLeader(p.Parent.State()))
+	})
+	whileOpen := " while " + NameRequest(w, CallOf(op)) + " was open"
+	switch {
+	case silence != "":
+		return silence
+	case crash >= 0:
+		return NameNode(w, open[crash].Choice.From) + " crashed" + whileOpen
+	case CountTakeovers(open[0].State(), end.State()) > 0:
+		return "The " + NameOffice(w) + " changed" + whileOpen
+	case timeout >= 0 && op.Outcome == engine.OK:
+		return NameNode(w, op.Client) + " timed out, and tried again"
+	}
+	return ""
+}
+
+// listOpenSteps returns the points from the call of op to its end. It returns nil if op is still open at end, or is too old.
+func listOpenSteps(end *timeline.Point, op *engine.Op) []*timeline.Point {
+	steps := PointsSinceCall(end, op)
+	last := slices.IndexFunc(steps, func(p *timeline.Point) bool { return p.State().History().Pending(op.Client) == nil })
+	if last < 0 {
+		return nil
+	}
+	return steps[:last+1]
+}
+
+// describeHeld returns a sentence on the first delayed message, or "".
+func (s Summary) describeHeld() string {
+	w := s.End.State()
+	if held := s.delayed.In(w); len(held) > 0 {
+		return explain.NameMessage(w, held[0].Choice(engine.DeliverMsg)) + " is still delayed"
 	}
 	return ""
 }
@@ -106,19 +188,17 @@ func (s Summary) explainFailure(f Finding) string {
 	}
 
 	// Only the steps while the request was open can have doomed it.
-	open := PointsSinceCall(s.End, op)
-	end := slices.IndexFunc(open, func(p *timeline.Point) bool { return p.State().History().Pending(op.Client) == nil })
-	if end < 0 || op.Outcome == engine.OK {
+	open := listOpenSteps(s.End, op)
+	if open == nil || op.Outcome == engine.OK {
 		return ""
 	}
-	open = open[:end+1]
 
-	last := open[end]
+	last := open[len(open)-1]
 	switch last.Choice.Verb {
 	case engine.CrashHost:
 		return NameNode(w, op.Client) + " crashed, which ended its request"
 	case engine.DeliverMsg:
-		return explainErrorReply(last)
+		return JoinSentences(explainErrorReply(last), describeSender(last))
 	}
 
 	delayedMessage := describeDelayed(last.State(), delay.After(last), op)
@@ -153,6 +233,24 @@ func explainErrorReply(p *timeline.Point) string {
 		return ""
 	}
 	return narrate.Tell(p.Up(p.Step - sentAt)).Did
+}
+
+// describeSender returns why the server whose refusal the step to p delivers could not act as the leader, or "".
+func describeSender(p *timeline.Point) string {
+	sentAt := p.Parent.State().SentAt(p.Choice)
+	if sentAt <= 0 {
+		return ""
+	}
+
+	w, server := p.Up(p.Step-sentAt+1).State(), p.Choice.From
+	switch leader := FindLeader(w); {
+	case leader == "" || leader == server || w.System().Role(server).Leads == nil:
+		return ""
+	case !w.Connected(server, leader):
+		return NameNode(w, server) + " was cut off from the " + NameOffice(w) + " " + NameNode(w, leader)
+	default:
+		return "The " + NameOffice(w) + " was " + NameNode(w, leader)
+	}
 }
 
 // explainSilence returns why the client of op has heard nothing during the given steps, which begin with its call:

@@ -115,8 +115,11 @@ func TestAnotherLegalAnswerIsNoFinding(t *testing.T) {
 	do(t, s, "crash S1")
 	c := s.Inquiry.CompareWithoutFaults()
 	differs := func(row whatif.LedgerRow) bool { return row.Cells[0].Answer != row.Cells[1].Answer }
-	if !slices.ContainsFunc(c.LedgerAt(len(c.Steps)-1).Rows, differs) || !strings.HasPrefix(c.Headline, "With your crash, S3 took over.") {
-		t.Errorf("got %s, want the takeover first, and another answer in the ledger", readPage(c))
+	if !slices.ContainsFunc(c.LedgerAt(len(c.Steps)-1).Rows, differs) || c.Lead.Kind() != recap.Success || strings.Contains(c.Headline, "rice") {
+		t.Errorf("got %s, want the success first, and the other answer only in the ledger", readPage(c))
+	}
+	if !strings.Contains(readPage(c), "put(x, rice)") {
+		t.Errorf("got %s, want a row for the write that the read has returned", readPage(c))
 	}
 }
 

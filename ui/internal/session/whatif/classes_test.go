@@ -136,7 +136,7 @@ func TestWhatIfInAClassEndsOnItsResult(t *testing.T) {
 		{"one-put-one-get", "5", "crash B", "B is down, so the script sends c2's get(lunch) to C instead."},
 		{"one-put-one-get", "0", "crash A", "Your crash changed no answer, but tea is on only 2 of its 3 replicas."},
 		{"lock-in-etcd", "17", "crash S2", "With your crash, the cluster is blocked. Only S3 is up"},
-		{"lock-in-etcd", "17", "crash c1", "Your crash did no harm, although some answers differ."},
+		{"lock-in-etcd", "17", "crash c1", "With your crash, c2 got the lock that c1 had held."},
 		{"fixed-pause", "14", "crash A1", "Your crash changed no answer so far."},
 	} {
 		s := openAt(t, loadScene(c.scene), c.at)

@@ -42,12 +42,15 @@ type experiment struct {
 	inputs                  []input
 	hasHandPickedDeliveries bool
 	isReproducible          bool // a side with all inputs takes the same steps as the user's run
+
+	subsetRuns map[faultSet]subsetRun // those that have been played; an experiment has one horizon by then
 }
 
 // newExperiment takes a window of the user's run apart into a start state and inputs, so that it can
 // be played again with fewer faults.
 func newExperiment(a *InputLog, s *sim.Sim, w window) *experiment {
 	x := &experiment{account: a, window: w, currentSettings: s.Settings, currentConditions: s.Conditions()}
+	x.subsetRuns = map[faultSet]subsetRun{}
 	x.origin = a.originOf(x.window, s)
 	x.collectInputs()
 	x.isReproducible = x.fitPastConditions()

@@ -96,3 +96,14 @@ func (f Fault) Clause(line []*timeline.Point) (subject, predicate string) {
 	}
 	return subject, predicate
 }
+
+// IsTyped reports whether the user has made a call like that of a request on the way to end.
+func (a *InputLog) IsTyped(end *timeline.Point, r recap.Request) bool {
+	call := recap.CallOf(r[0])
+	for p := end; p.Parent != nil; p = p.Parent {
+		if p.Choice.Verb == engine.CallOp && recap.IsSameCall(p.Choice, call) && a.AuthorOf(p) == User {
+			return true
+		}
+	}
+	return false
+}

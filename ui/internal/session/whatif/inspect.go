@@ -21,3 +21,6 @@ func (c *Comparison) Calls() (calls [2][]engine.Choice) {
 
 // ChangedRun returns the end of the run with the faults.
 func (c *Comparison) ChangedRun() sim.Fork { return c.runs.changed.Fork }
+
+// AttributesLead reports whether the faults that are marked as enough are so for the first finding, and not for a later one.
+func (c *Comparison) AttributesLead() bool { return c.runs.attributed == 0 }

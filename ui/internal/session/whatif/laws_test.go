@@ -331,7 +331,7 @@ func (q *inquiry) checkChosenValue() {
 func (q *inquiry) checkSufficientFaults() {
 	faults := q.comparison.Faults
 	namesFaults := slices.ContainsFunc(faults, func(f whatif.Fault) bool { return f.IsEnough })
-	if !namesFaults || strings.Contains(q.comparison.Scope, "This covers") || q.comparison.Findings[0].Request == nil {
+	if !namesFaults || strings.Contains(q.comparison.Scope, "This covers") || q.comparison.Findings[0].Request == nil || !q.comparison.AttributesLead() {
 		return
 	}
 

@@ -51,6 +51,7 @@ func (p *runPair) selectRequests(cited []*requestResults) (listed []requestResul
 		requestResults.wasMissed,
 		func(r requestResults) bool { return slices.Contains(p.with.Chosen, r.changed.write.Value) },
 		func(r requestResults) bool { return r.endsDifferently() && r.isWrite() },
+		p.isReturnedOnlyWithFaults,
 		func(r requestResults) bool { return r.endsDifferently() || r.baseline.isRetried != r.changed.isRetried },
 		requestResults.hasOtherFate,
 		requestResults.isWrite,
@@ -74,6 +75,15 @@ func (p *runPair) selectRequests(cited []*requestResults) (listed []requestResul
 		}
 	}
 	return listed, countOtherRequests(others)
+}
+
+// isReturnedOnlyWithFaults reports whether a request writes a value that a read returns only in the changed run. Without its
+// row, nobody would seem to have written that value.
+func (p *runPair) isReturnedOnlyWithFaults(write requestResults) bool {
+	returnsIt := func(r requestResults) bool {
+		return r.endsDifferently() && r.changed.value == write.changed.write.Value
+	}
+	return write.isWrite() && p.firstRequest(returnsIt) != nil
 }
 
 // countOtherRequests returns a line about the requests that the ledger does not list, or "" if there are none.

@@ -157,7 +157,7 @@ func readPage(c *whatif.Comparison) string {
 // wantReasonForHeadline checks that each kind of reason appears only under a headline that it explains.
 func wantReasonForHeadline(t *testing.T, c *whatif.Comparison) {
 	t.Helper()
-	const sameAnswers = "did not change|changed no answer|affected no request"
+	const sameAnswers = "did not change|changed no answer|affected no request|made no request fail"
 	for reason, headline := range map[string]string{
 		"share no node":               "stale",
 		"did not reply with":          "stale",
@@ -198,7 +198,7 @@ func wantFatesOfState(t *testing.T, c *whatif.Comparison) {
 func TestPageSaysWhatTheFaultDid(t *testing.T) {
 	const split = "partition A c1; call c1 put k pear via A; 3s; call c2 put k fig via B; 3s"
 	for _, row := range []struct{ config, commands, want string }{
-		{"paxos", "call P1 propose pear; crash L1", "With your crash, L1 has not learned the value. Either way, pear is chosen."},
+		{"paxos", "call P1 propose pear; crash L1", "Either way, pear is chosen; with your crash, L1 has not learned the value."},
 		{"paxos", "call P1 propose pear; 9s; crash A1 lose=disk", "With your crash, A1 had promised 1.P1, but has lost that promise"},
 		{
 			"paxos", "call P1 propose oak; 9s; crash A3 lose=disk; crash A1 lose=disk; restart A1; restart A3; 9s",

@@ -12,7 +12,7 @@ import (
 func TestVerdictOnLostVotesAndFailedReads(t *testing.T) {
 	const choose, forgetAll = "call P1 propose oak; ", "crash A1; restart A1; crash A2; restart A2; crash A3; restart A3"
 	for _, c := range []struct{ protocol, settings, lines, want, unwanted string }{
-		{"paxos", "", choose + "crash A1 lose=disk; restart A1; crash A3 lose=disk", "can miss it and choose a second value.", "is enough"},
+		{"paxos", "", choose + "crash A1 lose=disk; restart A1; crash A3 lose=disk", "can miss it and choose a second value.", "choice. Fault"},
 		{"paxos", "-persist-vote", choose + forgetAll, "so a second value can be chosen.", "is enough"},
 		{"paxos", "-persist-vote", choose + "crash A1; restart A1", "oak is chosen", "second value"},
 		{"quorum", "", "crash dev2; crash dev3; call c1 get door via dev1", "R = 2", "W = 2"},

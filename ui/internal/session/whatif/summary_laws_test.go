@@ -30,7 +30,7 @@ const (
 	isComplete  = "law 6, completeness" // every violation, second without a quorum and unsuccessful request has a finding
 	isFinal     = "law 7, finality"     // a request that a comparison calls failed never succeeds in the real run, played on
 	isNull      = "law 8, null"         // a summary has nothing beyond itself
-	isOrdered   = "law 9, order"        // a comparison and a closing lead with the same words for the worst finding
+	isOrdered   = "law 9, order"        // a comparison and a closing lead with the first result, and else with no circumstance
 )
 
 func TestNaiveStoreServesWritesUntilItsLastNodeIsDown(t *testing.T) {
@@ -66,9 +66,9 @@ func judgeSummaries(t *testing.T, s *session.Session, c *whatif.Comparison) map[
 	replay.PlayTo(session.AtEnd)
 	if closing := story.Close(replay); closing != nil {
 		t.Logf("closing: %s %s", closing.Headline, closing.Text())
-		own.checkHeadline(closing.Headline, slices.DeleteFunc(slices.Clone(own.Findings), func(f recap.Finding) bool { return f.Kind == recap.Duration }))
+		own.checkHeadline(closing.Headline, closing.Lead, own.Findings)
 	}
-	compared.checkHeadline(c.Headline, c.Findings)
+	compared.checkHeadline(c.Headline, c.Lead, c.Findings)
 	compared.checkComparison(c)
 
 	elapse(s, 90*time.Second, s.IsIdle)
@@ -96,21 +96,32 @@ func auditSummary(s *session.Session, end *timeline.Point, state sim.Instruction
 	return a
 }
 
-// checkHeadline checks that a headline begins with the worst of some findings.
-func (a *audit) checkHeadline(headline string, findings []recap.Finding) {
-	if len(findings) == 0 {
-		return
+// checkHeadline checks that the first sentence of a headline states its lead, and that no circumstance precedes that. It also
+// checks that the lead is the first of some findings if that is a result, apart from those that no fault need have caused.
+func (a *audit) checkHeadline(headline string, lead recap.Statement, findings []recap.Finding) {
+	first, _ := prose.CutSentence(strings.ToLower(headline))
+	before, _, isStated := strings.Cut(first, strings.ToLower(lead.Clause))
+	isEarlier := func(st recap.Statement) bool { return strings.Contains(before, strings.ToLower(st.Clause)) }
+	isSorted := slices.IsSortedFunc(findings, func(f, g recap.Finding) int { return cmp.Compare(f.Kind, g.Kind) })
+	statements := a.DescribeFindings(findings)
+	if !isStated || !isSorted || slices.ContainsFunc(statements, isEarlier) {
+		a.broken[isOrdered] = fmt.Sprintf("%q does not begin with %q", headline, lead.Clause)
 	}
 
-	first, rest := prose.CutSentence(headline)
-	hasAvoidedWorse, isMerelySlower := strings.HasPrefix(first, "Only without"), findings[0].Kind == recap.Duration
-	if hasAvoidedWorse || (isMerelySlower && strings.HasPrefix(first, "Either way")) {
-		first, _ = prose.CutSentence(strings.TrimSpace(rest))
+	for _, st := range statements {
+		if st.Kind().IsResult() && st.Kind() < lead.Kind() && !a.mayNeedNoFault(st) {
+			a.broken[isOrdered] = fmt.Sprintf("%q does not begin with %q", headline, st.Clause)
+		}
 	}
-	isSorted := slices.IsSortedFunc(findings, func(f, g recap.Finding) int { return cmp.Compare(f.Kind, g.Kind) })
-	if want := a.DescribeFindings(findings)[0].Clause; !isSorted || !strings.Contains(strings.ToLower(first), strings.ToLower(want)) {
-		a.broken[isOrdered] = fmt.Sprintf("%q does not begin with %q", headline, want)
+}
+
+// mayNeedNoFault reports whether a statement is about siblings, or about requests that had all ended before the first fault.
+func (a *audit) mayNeedNoFault(st recap.Statement) bool {
+	beforeFaults := a.session.Inputs.ListFaults(a.session.Timeline.Cursor())[0].Before.State()
+	isLater := func(f recap.Finding) bool {
+		return f.Request == nil || cmp.Or(findByID(beforeFaults, f.Request.Last().ID), &engine.Op{}).ReturnIndex() <= 0
 	}
+	return st.Kind() == recap.Siblings || ((st.Kind() == recap.Failed || st.Kind() == recap.Retried) && !slices.ContainsFunc(st.Findings, isLater))
 }
 
 // checkComparison checks that a comparison has the outage that only the run with the faults has, and a finding if they have
@@ -155,7 +166,16 @@ func (a *audit) confirms(f recap.Finding) bool {
 		})
 	case recap.Takeover:
 		return countReigns(a.w)-1 == f.Size && countReigns(f.At.State()) == countReigns(a.w)
-	case recap.Failed, recap.Waiting, recap.Retried, recap.Duration, recap.StaleRead:
+	case recap.Held:
+		return f.Size <= a.w.InFlight()
+	case recap.Handover:
+		isCrash := func(p *timeline.Point) bool {
+			return p.Choice.Verb == engine.CrashHost && string(p.Choice.From) == f.Subject
+		}
+		isHoldersLock := func(op *engine.Op) bool { return string(op.Client) == f.Subject && op.Name == "lock" && isSuccess(op) }
+		return f.Request[0].Name == "lock" && endsAt(f.Request.Last(), f.At) && slices.ContainsFunc(a.line[:f.At.Step], isCrash) &&
+			slices.ContainsFunc(f.At.State().History().Ops(), isHoldersLock)
+	case recap.Failed, recap.Waiting, recap.Retried, recap.Duration, recap.Stalled, recap.StaleRead:
 		return a.confirmsRequest(f)
 	}
 	return a.confirmsFate(f)
@@ -176,7 +196,7 @@ func (a *audit) confirmsRequest(f recap.Finding) bool {
 		return last.Outcome == engine.Pending
 	case recap.Retried:
 		return endsAt(first, f.At) && !isSuccess(first) && isSuccess(last)
-	case recap.Duration:
+	case recap.Duration, recap.Stalled:
 		call := slices.IndexFunc(a.line, func(p *timeline.Point) bool { return findByID(p.State(), first.ID) != nil })
 		return endsAt(first, f.At) && isSuccess(first) && int(sumDelays(a.line[call+1:f.At.Step+1])/time.Second) == f.Size
 	}

@@ -26,7 +26,8 @@ func TestSummaryOfAPartCountsOnlyWhatEndsThere(t *testing.T) {
 	do(t, s, "call c1 put m elm via A; 9s; crash A; call c2 get m via A; 20s")
 	line := s.Timeline.Cursor().Line()
 
-	const whole, part = "the cluster was blocked for 20 s; c1's put(k, oak) and 1 other request failed or got no result", "c2's get(m) failed"
+	const whole = "c1's put(k, oak) and 1 other request failed or got no result, but oak reached 1 of 3 replicas; the cluster was blocked for 20 s"
+	const part = "c2's get(m) failed"
 	if got := wordLine(line); got != whole {
 		t.Errorf("the whole run: got %q, want %q", got, whole)
 	}
@@ -46,7 +47,7 @@ func TestHeadlineLeadsWithTheWorstDamage(t *testing.T) {
 		want, unwanted string
 	}{
 		{"a resend", "gfs steady=true", 3, "10s; crash CS1", "stored more than once.", "no result"},
-		{"a majority that is back", "multi-paxos", 3, "15s; crash S2; crash S3; 30s; restart S2; 30s", "With your 2 faults, the cluster was blocked for 30 s.", "enough"},
+		{"a majority that is back", "multi-paxos", 3, "15s; crash S2; crash S3; 30s; restart S2; 30s", "no request fail, but the cluster was blocked for 30 s.", "enough"},
 		{"a single copy", "kafka steady=true", 3, "10s; crash R2; crash R3; 40s", "is on only 1 of its 3 replicas.", "nothing new"},
 		{"a new lease", "etcd", 5173, "20.9s; partition S3 c2; 14.9s; heal; 4s", "c2's lock(door) got no result, but succeeded when retried.", "failed"},
 		{"one of several reads", "raft", 6177, "24.6s; crash c1; 24.4s", "c1's 3rd read() got no result.", "retried"},
@@ -139,5 +140,25 @@ func TestValueIsLostAlthoughAnotherRequestHasStoredTheSame(t *testing.T) {
 	}
 	if got, want := wordLine(s.Timeline.Cursor().Line()), "fig and kiwi were committed, but are lost"; !strings.Contains(got, want) {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestSurvivedFaultAndDelayGetTheirReasons(t *testing.T) {
+	for _, c := range []struct{ config, commands, want string }{
+		{"quorum", "crash C; call c1 put k v via A; 12s; call c2 get k via A; 12s", "2 + 2 > N = 3, so they must overlap."},
+		{"paxos", "call P1 propose pear; drop P1>A2; 15s", "A1 and A3 were a quorum without A2."},
+		{"multi-paxos", "14s; crash S3; call c1 put x pear via S1; 10s; restart S3; 9s", "S1 and S2 were a quorum without S3."},
+		{"raft", "14s; call c1 append pear via S3; 10s; crash S1; crash S3; 40s", "Fault 2 is enough for a takeover."},
+		{"raft", "14s; call c1 append pear via S3; 10s; crash S3; 40s", "has every committed entry."},
+		{"raft servers=3", "14s; cut S1>S2; cut S3>S2; 60s", "S2 could send but not receive"},
+		{"quorum", "crash B; crash C; call c1 put k v via A; 12s; restart B; restart C", "Only A is up"},
+		{"paxos", "call P1 propose pear; delay P1>A2; 15s", "a message is still delayed"},
+	} {
+		s := play(t, c.config, 1)
+		s.Sim.Clients = false
+		do(t, s, c.commands)
+		if got := readPage(s.Inquiry.CompareWithoutFaults()); !strings.Contains(got, c.want) {
+			t.Errorf("%s: %s: got %q, want %q", c.config, c.commands, got, c.want)
+		}
 	}
 }

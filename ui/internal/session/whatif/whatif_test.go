@@ -45,14 +45,14 @@ func TestSentenceNamesTheOutcome(t *testing.T) {
 	for _, c := range []struct{ config, commands, want string }{
 		{"paxos", "crash A1", "Your crash affected no request yet. A2 and A3 are up"},
 		{"paxos", promised + "drop A1>P1", "Either way, pear is chosen. Your drop did not change the outcome."},
-		{"paxos", promised + "drop A1>P1; drop A2>P1", "Your 2 faults did not change the outcome, but P1's propose(pear) took"},
+		{"paxos", promised + "drop A1>P1; drop A2>P1", "Either way, pear is chosen; with your 2 faults, P1's propose(pear) took"},
 		{"paxos", promised + "drop A1>P1; drop A2>P1; 30s", " s longer."},
 		{"paxos", promised + "crash A1; crash A2", "the cluster is blocked. Nothing is chosen. Only A3 is up, and a quorum is 2. Restart A1 or A2."},
 		{"paxos", promised + "crash P1; 9s; call P2 propose fig", "fig is chosen instead of pear. P1 crashed, which ended its request. No acceptor accepted pear."},
-		{"paxos", promised + "partition L1", "L1 has not learned the value. Either way, pear is chosen. L1 missed votes"},
+		{"paxos", promised + "partition L1", "Either way, pear is chosen; with your partition, L1 has not learned the value. L1 missed votes"},
 		{"paxos -adopt-highest-vote", "call P1 propose pear; 9s; call P2 propose fig; crash L1", "Either way, fig and pear are chosen."},
 		{"quorum", "crash C; call c1 put k v via A at ONE", "changed no answer, but v is on only 2 of its 3 replicas."},
-		{"quorum", "crash B; crash C; call c1 put k v via A", "With your 2 faults, the cluster is blocked. Only A is up"},
+		{"quorum", "crash B; crash C; call c1 put k v via A", "the cluster is blocked. Also, c1's put(k, v) got no result, but v reached 1 of 3 replicas. Only A is up"},
 		{"quorum", "call c1 put k v via A; crash A", "v is on no replica. The request to A was lost, because A was down."},
 		{"quorum r=1 w=1", "crash C; call c1 put k v via A; 5s; restart C; call c2 get k via C", "With your crash, c2's get(k) returned nothing: a stale read."},
 		{"quorum r=1 w=1", "call c1 put k v via A; 1400ms; drop A>B; drop A>C; 5s; call c2 get k via B", "a stale read. Fault 1 is enough"},
@@ -65,7 +65,7 @@ func TestSentenceNamesTheOutcome(t *testing.T) {
 		{"quorum", "call c1 put k v via A; delay c1>A", "c1's put to A was still delayed when c1 timed out."},
 		{"quorum", "call c1 put k v via A; 1400ms; partition A; crash A", "A was cut off from c1 before it could answer."},
 		{"abd", "call W1 write pear; 9s; crash S1; crash S2; call W1 write tea", "With your 2 faults, the cluster is blocked."},
-		{"paxos", "call P1 propose pear; 3s; crash P1", "Either way, pear is chosen."},
+		{"paxos", "call P1 propose pear; 3s; crash P1", "Either way, pear is chosen; with your crash, P1's propose(pear) got no result."},
 	} {
 		for seed := range testenv.Pick[uint64](2, 5) {
 			s := play(t, c.config, seed)

@@ -2,10 +2,11 @@ package story
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 	"testing"
 
+	"synod/internal/prose"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/freeplay/sim"
 	"synod/ui/internal/narrate/recap"
@@ -21,38 +22,16 @@ import (
 type experiment struct {
 	name, config string
 	seed         uint64
-	lines        string // as typed in plain mode; the automatic clients are off
+	lines        string // as typed in plain mode; the automatic clients are off until "clients on"
 	first        recap.Kind
 	value        string // that the point is about; may be empty
-}
-
-// These points have no kind of finding yet.
-const success, otherChoice, otherEnd recap.Kind = 100, 101, 102
-
-// knownMisses may only shrink. It has the names of entries, each with "B" or "closing".
-var knownMisses = []string{
-	"Cassandra loses a replica at QUORUM: closing",
-	"Raft's leader crashes: closing",
-	"a partition hands the choice to the other proposer: B",
-	"a partition hands the choice to the other proposer: closing",
-	"a server can send but not receive: B",
-	"a server can send but not receive: closing",
-	"both sides of a partition write, with W = 1: B",
-	"one key is written on both sides of a partition: B",
-	"one key is written on both sides of a partition: closing",
-	"one replica crashes: closing",
-	"the leader crashes between two puts: closing",
-	"the proposer crashes after one vote: B",
-	"the proposer crashes after one vote: closing",
-	"two replicas crash during a put, and come back: B",
-	"two replicas crash during a put, and come back: closing",
 }
 
 var catalogue = []experiment{
 	{
 		name: "one acceptor crashes", config: "paxos", seed: 1,
 		lines: "crash A3; P1 propose pear; play 12",
-		first: success,
+		first: recap.Success,
 	},
 	{
 		name: "two acceptors crash", config: "paxos", seed: 1,
@@ -62,12 +41,12 @@ var catalogue = []experiment{
 	{
 		name: "the proposer crashes after one vote", config: "paxos", seed: 1,
 		lines: "P1 propose pear; step 7; drop P1>A2 accept; drop P1>A3 accept; crash P1; play 2; crash A1; P2 propose fig; play 15",
-		first: otherChoice, value: "fig",
+		first: recap.OtherChoice, value: "fig",
 	},
 	{
 		name: "a partition hands the choice to the other proposer", config: "paxos", seed: 1,
 		lines: "partition P1 A1; P1 propose pear; play 6; P2 propose fig; play 10; heal; play 30",
-		first: otherChoice, value: "fig",
+		first: recap.OtherChoice, value: "fig",
 	},
 	{
 		name: "an acceptor loses its disk", config: "paxos", seed: 1,
@@ -78,12 +57,12 @@ var catalogue = []experiment{
 	{
 		name: "the leader crashes between two puts", config: "multi-paxos", seed: 1,
 		lines: "play 14; c1 put x pear; play 8; crash S1; c1 put x fig; play 60",
-		first: success,
+		first: recap.Success,
 	},
 	{
 		name: "one key is written on both sides of a partition", config: "multi-paxos", seed: 1,
 		lines: "play 8; partition S1 c1 | S2 S3 c2; c1 put y stale via S1; play 25; c2 put y fresh; play 15; heal; play 25",
-		first: otherEnd, value: "stale",
+		first: recap.OtherEnd, value: "stale",
 	},
 	{
 		name: "both followers crash", config: "multi-paxos", seed: 1,
@@ -93,12 +72,12 @@ var catalogue = []experiment{
 	{
 		name: "a server can send but not receive", config: "multi-paxos", seed: 2,
 		lines: "play 14; cut S1>S3; cut S2>S3; play 20; c1 put x pear; play 60",
-		first: recap.Waiting,
+		first: recap.Stalled,
 	},
 	{
 		name: "one replica crashes", config: "quorum", seed: 1,
 		lines: "crash dev3; c1 put cart milk; play 12; c2 get cart; play 12",
-		first: success,
+		first: recap.Success,
 	},
 	{
 		name: "two replicas crash during a put, and come back", config: "quorum", seed: 1,
@@ -129,7 +108,7 @@ var catalogue = []experiment{
 	{
 		name: "Raft's leader crashes", config: "raft", seed: 1,
 		lines: "play 14; c1 append pear; play 10; crash S3; play 30; c1 append fig; play 30",
-		first: success,
+		first: recap.Success,
 	},
 	{
 		name: "Raft's leader is cut off with its client", config: "raft", seed: 1,
@@ -159,7 +138,60 @@ var catalogue = []experiment{
 	{
 		name: "Cassandra loses a replica at QUORUM", config: "cassandra", seed: 1,
 		lines: "crash dev3; c1 put cart milk via dev1 at QUORUM; play 15; c2 get cart via dev1 at QUORUM; play 15",
-		first: success,
+		first: recap.Success,
+	},
+	{
+		name: "Raft's leader is cut off, and its client appends twice", config: "raft", seed: 1,
+		lines: "play 14; c1 append pear; play 10; partition S3 c1; c1 append fig via S3; play 12; " +
+			"c1 append tea via S3; play 30; heal; play 30",
+		first: recap.Failed, value: "fig",
+	},
+	{
+		name: "a majority is down for a while", config: "multi-paxos", seed: 1,
+		lines: "play 14; crash S2; crash S3; c1 put x pear; play 30; restart S2; play 40",
+		first: recap.Success,
+	},
+	{
+		name: "a Prepare is delayed", config: "paxos", seed: 2,
+		lines: "P1 propose pear; delay P1>A2 prepare; play 15",
+		first: recap.Success,
+	},
+	{
+		name: "both of ZooKeeper's COMMITs are delayed", config: "zookeeper", seed: 1,
+		lines: "play 20; c1 lock door; step 4; delay p1>p2 commit; delay p1>p3 commit; play 5; " +
+			"c1 unlock; play 25",
+		first: recap.Waiting,
+	},
+	{
+		name: "the holder of a ZooKeeper lock crashes", config: "zookeeper", seed: 1,
+		lines: "play 20; c1 lock door; play 15; c2 lock door; play 8; crash c1; play 70",
+		first: recap.Handover, value: "c1",
+	},
+	{
+		name: "the holder of an etcd lock crashes before another asks", config: "etcd", seed: 1,
+		lines: "play 15; c1 lock door; play 15; crash c1; c2 lock door; play 40",
+		first: recap.Handover, value: "c1",
+	},
+	{
+		name: "Kafka's leader crashes between two appends", config: "kafka", seed: 1,
+		lines: "play 6; c1 append pear; play 8; crash R1; play 30; c1 append fig; play 30",
+		first: recap.Success,
+	},
+	{
+		name: "a replica of Riak crashes while automatic clients make siblings", config: "riak", seed: 3,
+		lines: "clients on; play 20; crash dev2; play 40",
+		first: recap.Success,
+	},
+	{
+		name: "both sides of a partition write, and the last writer wins", config: "quorum versions=lww r=1 w=1", seed: 1,
+		lines: "partition dev3 c2; c1 put cart milk via dev1; c2 put cart eggs via dev3; play 12; heal; " +
+			"c1 get cart at ALL; play 10",
+		first: recap.Overwritten, value: "milk",
+	},
+	{
+		name: "a request has failed before the crash", config: "raft", seed: 1,
+		lines: "play 14; c1 append pear via S1; play 5; crash S2; c1 append fig via S3; play 10",
+		first: recap.Success,
 	},
 }
 
@@ -208,21 +240,26 @@ func TestFirstPointLeads(t *testing.T) {
 		t.Run(x.name, func(t *testing.T) {
 			t.Parallel()
 			s := x.perform(t)
-			comparison, closing := s.Inquiry.CompareWithoutFaults(), Close(openAtEnd(t, s))
+			replay := openAtEnd(t, s)
+			comparison, closing := s.Inquiry.CompareWithoutFaults(), Close(replay)
 
-			judge := func(side, headline string, findings []recap.Finding) {
-				lead := append(slices.Clip(findings), recap.Finding{Kind: success})[0]
-				if side == "B" && lead.Kind >= recap.FewCopies && strings.Contains(headline, "changed no answer") {
-					lead.Kind = success
-				}
-
-				leads := lead.Kind == x.first && (x.value == "" || lead.Write.Value == x.value)
-				if leads == slices.Contains(knownMisses, x.name+": "+side) {
-					t.Errorf("%s: got the kind %d in %q, want %d unless it is a known miss", x.name+": "+side, lead.Kind, headline, x.first)
-				}
+			x.expectLead(t, "B", comparison.Headline, comparison.Lead)
+			x.expectLead(t, "the closing", closing.Headline, closing.Lead)
+			if testenv.Pick(false, true) {
+				newOracle(replay, closing).check(t)
 			}
-			judge("B", comparison.Headline, comparison.Findings)
-			judge("closing", closing.Headline, append(closing.Statements, recap.Statement{})[0].Findings)
 		})
+	}
+}
+
+// expectLead checks that a summary leads with the experiment's first point, and that its first sentence states that.
+func (x experiment) expectLead(t *testing.T, summary, headline string, lead recap.Statement) {
+	t.Helper()
+	f := lead.Findings[0]
+	if f.Kind != x.first || (x.value != "" && x.value != f.Write.Value && x.value != f.Subject) {
+		t.Errorf("%s leads with the kind %d in %q, want %d about %q", summary, f.Kind, headline, x.first, x.value)
+	}
+	if first, _ := prose.CutSentence(headline); !strings.Contains(strings.ToLower(first), strings.ToLower(lead.Clause)) {
+		t.Errorf("%s has the headline %q, want %q in its first sentence", summary, headline, lead.Clause)
 	}
 }

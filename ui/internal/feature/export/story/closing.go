@@ -30,17 +30,19 @@ type Closing struct {
 	Picture  *history.Picture // nil for the cluster
 	Earlier  *timeline.Point  // the point at which the cluster is drawn; nil for the last one
 
-	Statements []recap.Statement // the findings that it words; the headline has the first
+	Lead       recap.Statement   // what the headline says first
+	Statements []recap.Statement // the findings that it words, in order
 
 	// Both is set if the run has exactly two endings. They are then shown side by side, in place of all else.
 	Both []Side
 
-	cited      []*timeline.Point // the steps that it speaks of
-	explained  pace.StepRange    // the steps that lead to the result in Picture
-	others     []string          // the headlines of the other endings; they are never left out
-	faultLines []string          // what was done to the cluster, in several lengths, longest first
-	note       string            // the author's last one; it is never left out
-	reasons    []string          // how the one led to the other, most important first
+	cited          []*timeline.Point // the steps that it speaks of
+	explained      pace.StepRange    // the steps that lead to the result in Picture
+	others         []string          // the headlines of the other endings; they are never left out
+	faultLines     []string          // what was done to the cluster, in several lengths, longest first
+	faultSentences string            // the longest of those without labels, to complete "In ending 2, …"
+	note           string            // the author's last one; it is never left out
+	reasons        []string          // how the one led to the other, most important first
 }
 
 // listRemarks returns all that may follow the headline.
@@ -126,12 +128,14 @@ func Close(session *session.Session) *Closing {
 	return c
 }
 
+const noteLabel = "Note: "
+
 // quoteNote returns an author's note as a sentence of a closing, or "" if there is none.
 func quoteNote(note string) string {
 	if note == "" {
 		return ""
 	}
-	return "Note: “" + note + "”"
+	return noteLabel + "“" + note + "”"
 }
 
 // hasResult reports whether a run has a violation, a response, a leader or a decision by end.

@@ -66,14 +66,7 @@ func disturb(t *testing.T, s *session.Session, lines string) {
 // closeAndCheck returns the text of the closing of a session's recording, which it checks against the run.
 func closeAndCheck(t *testing.T, s *session.Session) string {
 	t.Helper()
-	replay, err := session.Open(recordingOf(t, s), presets.Protocols())
-	if err != nil {
-		t.Fatal(err)
-	}
-	for replay.Begin(); replay.NextUnrevealedMove() != nil; {
-		replay.FollowScript()
-	}
-
+	replay := openAtEnd(t, s)
 	c := Close(replay)
 	if c == nil {
 		return ""
@@ -87,7 +80,7 @@ func TestClosingOfALogSaysWhatCameOfAFault(t *testing.T) {
 	raftWrite, paxosWrite := fmt.Sprintf(cutOffWrite, "append plum9"), fmt.Sprintf(cutOffWrite, "put x plum9")
 	for _, c := range []struct{ config, lines, want string }{
 		{"raft", "crash OLD; 30s", "c1's append(rice) got no result, but rice is committed. Cause: S1 crashed. The new leader S5 had rice in its log, and committed it. S5 took over."},
-		{"raft", "partition OLD; 25s", "S4 took over. c1's append(soup) failed, but succeeded when retried."},
+		{"raft", "partition OLD; 25s", "c1's append(soup) failed, but succeeded when retried. S4 took over."},
 		{"raft", raftWrite, "c1's append(plum9) got no result, and plum9 is lost."},
 		{"raft", raftWrite + "; heal; 15s", "The new leader S4 did not have plum9, and committed another entry at index 6. S4 took over."},
 		{"raft", "partition S2; 30s; heal; 30s", "S4 took over. S2 came back with a higher term, so S1 stepped down."},
@@ -95,10 +88,10 @@ func TestClosingOfALogSaysWhatCameOfAFault(t *testing.T) {
 		{"raft", "partition OLD; 25s", "The former leader S1 has not stepped down."},
 		{"multi-paxos", "partition OLD; 25s", "The former leader S1 has not stepped down."},
 		{"raft pre-vote=true", "partition S2; 30s; heal; 30s", "✓ No request failed."},
-		{"multi-paxos", "crash OLD; 30s", "S2 took over. Cause: S1 crashed. No request failed, but clients timed out "},
+		{"multi-paxos", "crash OLD; 30s", "✓ No request failed. Fault: S1 crashed. Because of the crash, S2 took over. The new leader S2 has every committed entry."},
 		{"multi-paxos", "partition OLD; 25s", "The leader S2 reaches a majority (S2, S3)"},
 		{"multi-paxos", paxosWrite + "; call c2 put x fig9 via NEW; 8s", "c1's put(x, plum9) is still waiting. Cause: S1 and c1 were cut off."},
-		{"multi-paxos", paxosWrite + "; call c2 put x fig9 via NEW; 8s; heal; 30s", "No request failed, but clients timed out 8 times."},
+		{"multi-paxos", paxosWrite + "; call c2 put x fig9 via NEW; 8s; heal; 30s", "x ends as plum9. Cause: S1 and c1 were cut off for a while. Without the partition, it could have ended as fig9."},
 
 		{"multi-paxos", "clients off; 12s; crash S3; call c1 cas x nothing9 fig9 via OLD; 8s", "c1's cas(x, nothing9, fig9) failed. Fault: S3 crashed."},
 		{"raft", "crash OLD; 30s; clients off; 12s; partition c1; call c1 append fig9 via NEW", "c1's append(fig9) is still waiting."},
@@ -114,13 +107,13 @@ func TestClosingOfALogSaysWhatCameOfAFault(t *testing.T) {
 
 		{"etcd", "crash OLD; 30s", "S3 took over."},
 		{"zookeeper", "crash OLD; 30s", "p3 took over."},
-		{"kafka steady=false", "partition OLD; 25s; heal; 20s", "c1's append(plum) got no result, and plum has no copy. Cause: R1 was cut off for a while. R2 took over."},
+		{"kafka steady=false", "partition OLD; 25s; heal; 20s", "c1's append(plum) got no result, and plum has no copy. Cause: R1 was cut off for a while. R1 was cut off from c1 before it could answer."},
 		{"rabbitmq", "crash OLD; 30s", "c2's 2nd ack() and 1 other request got no result."},
 		{"hdfs", "crash OLD; 30s", "DN2 took over."},
 		{"gfs", "crash OLD; 30s", "CS2 took over."},
 		{"gfs steady=true", "crash OLD; 50s", "stored more than once. Cause: CS1 crashed."},
 		{"kafka", "clients off; 12s; partition OLD; 1s", "Fault: R1 was cut off. The controller can choose R2 or R3 as the leader."},
-		{"pmmc", "crash OLD; 30s", "The leader changed twice. Fault: L2 crashed. No request failed."},
+		{"pmmc", "crash OLD; 30s", "✓ No request failed. Fault: L2 crashed. Because of the crash, L1 took over."},
 	} {
 		t.Run(c.config+" "+c.lines, func(t *testing.T) {
 			t.Parallel()
@@ -143,26 +136,26 @@ func TestClosingDoesNotMislead(t *testing.T) {
 		"a choice is no harm": {"paxos", 3, "4s; crash P2; 20s", "Without the crash, fig could have been chosen.", "Cause"},
 		"all writes and leaders": {
 			"raft", 3, "10s; crash S5; 5s; restart S5; 6s; crash S1; 20s; crash S3; 3s; crash S2; 20s; restart S1; 25s",
-			"c1's append(rice) and 1 other request got no result. The leader changed twice.", "took over",
+			"The leader changed twice.", "took over",
 		},
 		"one reason for many failures": {
 			"quorum", 9, "10s; crash dev2; crash dev3; 60s; restart dev2; restart dev3; 20s",
-			"The cluster was blocked for 60 s. Cause: B and C crashed and restarted. At step 13 the reason was “Only A is up, and W = 2”.",
+			"when retried. Cause: B and C crashed and restarted. The cluster was blocked for 60 s. At step 13 the reason was “Only A is up, and W = 2”.",
 			". B crashed before",
 		},
 		"a failure before an outage": {
 			"quorum", 3, "clients off; partition c1; call c1 get k via dev1; 15s; heal; crash dev2; crash dev3; 5s; restart dev2",
-			"c1's get(k) failed. The request to A was lost, because the link from c1 to A was cut.", "✓",
+			"The request to A was lost, because the link from c1 to A was cut. Because B crashed and restarted, and C crashed, the cluster was blocked", "✓",
 		},
 		"a violation that no client notices": {
 			"write-all stale=empty", 41, "20s; crash R1; 25s; restart R1; 30s", "✗ R1 has lost pear, tea, which it knew to be committed", "✓",
 		},
 		"a hazard after an outage": {
 			"paxos -persist-vote", 41, "20s; crash A1; crash A2; 5s; restart A1; restart A2; 10s",
-			"fig survives only on A3, so a quorum can miss it and choose a second value. The cluster was blocked for 5 s.", "★",
+			"fig survives only on A3, so a quorum can miss it and choose a second value. Because of the faults, the cluster was blocked for 5 s.", "★",
 		},
 		"an election prolongs an outage": {
-			"raft", 3, "10s; crash S1; crash S2; crash S3; 40.7s; restart S2; 40s", "The cluster was blocked for 40 s.", "41 s",
+			"raft", 3, "10s; crash S1; crash S2; crash S3; 40.7s; restart S2; 40s", "cluster was blocked for 40 s.", "41 s",
 		},
 		"some of the lost entries": {
 			"kafka", 5, "10s; crash R2; 15s; crash R3; 15s; crash R1 lose=disk; restart R1; restart R2; 30s", "bun, oat and pea were committed, but are lost.", "✓",
@@ -197,7 +190,7 @@ func TestClosingDoesNotMislead(t *testing.T) {
 				"partition dev1 dev2 c1; call c1 put menu gyoza via dev1; 4s", "gyoza and tacos are siblings", "ramen",
 		},
 		"a learner that has missed the votes": {"paxos", 5, "crash L1; 60s; restart L1; 5s", "but L1 has not learned the value.", "★"},
-		"a request that a crash has ended":    {"paxos", 3, "4s; crash P2; 20s", "P2's propose(fig) got no result, and fig is not chosen.", "Cause"},
+		"a request that a crash has ended":    {"paxos", 3, "4s; crash P2; 20s", "pear is chosen; P2's propose(fig) got no result.", "Cause"},
 		"a retry that finds another value chosen": {
 			"paxos", 3, "4s; crash P2; 20s; restart P2; call P2 propose fig; 30s", "P2's propose(fig) got no result, but returned pear when retried.", "succeeded",
 		},
@@ -237,12 +230,12 @@ func TestClosingDoesNotMislead(t *testing.T) {
 			"quorum", 3, "clients off; call c2 get k via dev1; 1s; crash c2; 15s",
 			"c2's get(k) got no result. Cause: c2 crashed. c2 crashed, which ended its request.", "acknowledged",
 		},
-		"a retry after a takeover": {"multi-paxos", 3, "20s; crash S1; 22s", "S2 took over. Cause: S1 crashed.", "waiting"},
+		"a retry after a takeover": {"multi-paxos", 3, "20s; crash S1; 22s", "Because of the crash, S2 took over.", "waiting"},
 		"a harmless crash": {
 			"paxos", 3, "clients off; crash A3; call P1 propose oak; 15s", "Fault: A3 crashed. The crash did not change the outcome.", "Cause",
 		},
 		"a missed write is a change": {
-			"quorum", 3, "clients off; crash dev2; call c1 put k oak via dev1; 15s; restart dev2", "oak is on only 2 of its 3 replicas. Cause: B crashed and restarted. No request failed.", "did not change",
+			"quorum", 3, "clients off; crash dev2; call c1 put k oak via dev1; 15s; restart dev2", "Because of the crash, oak is on only 2 of its 3 replicas.", "did not change",
 		},
 		"the system's words":      {"kafka", 5, "10s; crash R2; 15s; crash R3; 15s; crash R1; 20s", "The controller cannot reach R1", "authority"},
 		"only writes are blocked": {"quorum w=3", 4, "12s; clients off; 12s; crash dev3", "No request failed. Fault: C crashed. New writes reach no quorum.", "✓"},
@@ -501,5 +494,5 @@ func TestClientWhoseUnlockGotNoAnswerIsNotMistaken(t *testing.T) {
 	if holders := listHolders(s.Timeline.Cursor().State()); !slices.Contains(holders, "c2") {
 		t.Fatalf("the holders are %v, want c2 among them", holders)
 	}
-	expectText(t, closeAndCheck(t, s), "got no result", "wrongly")
+	expectText(t, closeAndCheck(t, s), "c2's unlock()", "wrongly")
 }

@@ -61,7 +61,7 @@ func TestPageNamesEachEnding(t *testing.T) {
 		outcomes := []string{"Ending 1: ★ pear is chosen", "Ending 2: Nothing is chosen", "Ending 3: fig is chosen"}
 		expectInOrder(t, "the headline", page.Cards[0].Text, outcomes...)
 		expectInOrder(t, "the reasons", fmt.Sprint(page.Cards[0].Outcomes),
-			"Ending 2: ", "A1 and A2 crashed", "Only A3 is up", "Ending 3: ", "P1 crashed")
+			"In ending 2, ", "A1 and A2 crashed", "Only A3 is up", "In ending 3, P1 crashed")
 		expectInOrder(t, "the list", formatLines(page), outcomes...)
 	}
 }

@@ -16,15 +16,7 @@ import (
 
 // describeFaults returns the line about the faults in several lengths, longest first. It is nil if there are none.
 func (e *ending) describeFaults() (forms []string) {
-	var cause, others []whatif.Fault
-	for i, f := range e.faults {
-		if slices.Contains(e.cause, i) {
-			cause = append(cause, f)
-		} else {
-			others = append(others, f)
-		}
-	}
-
+	cause, others := e.splitFaults(e.cause)
 	start, label := "", prose.Plural(len(others), "Fault: ", "Faults: ")
 	if cause != nil {
 		start = "Cause: " + e.joinFaults(cause) + e.dateIfAlike(cause, others) + "."
@@ -51,6 +43,37 @@ func (e *ending) describeFaults() (forms []string) {
 		return []string{start}
 	}
 	return forms
+}
+
+// describeFaultsInWords is describeFaults without labels and in full. It completes "In ending 2, …".
+func (e *ending) describeFaultsInWords() string {
+	cause, others := e.splitFaults(e.cause)
+	if cause == nil {
+		return e.joinFaults(others) + "."
+	}
+
+	text := "the cause is that " + e.listFaults(cause, others) + "."
+	if others != nil {
+		text += " Also, " + e.joinFaults(others) + "."
+	}
+	return text
+}
+
+// listFaults is joinFaults for the middle of a sentence. It tells the faults apart from some others.
+func (e *ending) listFaults(faults, others []whatif.Fault) string {
+	return strings.ReplaceAll(e.joinFaults(faults), "; ", ", and ") + e.dateIfAlike(faults, others)
+}
+
+// splitFaults returns the faults with some indexes, and the others.
+func (e *ending) splitFaults(indexes []int) (selected, others []whatif.Fault) {
+	for i, f := range e.faults {
+		if slices.Contains(indexes, i) {
+			selected = append(selected, f)
+		} else {
+			others = append(others, f)
+		}
+	}
+	return selected, others
 }
 
 // dateIfAlike returns the steps of some faults, such as " (step 4)", if one of them reads like another fault, or "".

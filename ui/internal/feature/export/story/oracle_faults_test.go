@@ -24,7 +24,7 @@ import (
 // isFault reports whether the step to p crashes a host, cuts links, or loses a message that could have arrived.
 func (o *oracle) isFault(p *timeline.Point) bool {
 	switch c, w := p.Choice, p.Parent.State(); c.Verb {
-	case engine.CrashHost, engine.PartitionHosts:
+	case engine.CrashHost, engine.PartitionHosts, engine.CutLink:
 		return true
 	case engine.DropMsg:
 		isCut := w.Cut(w.System().HostOf(c.From), w.System().HostOf(c.To))
@@ -39,6 +39,15 @@ func (o *oracle) tellFault(p *timeline.Point) string {
 	switch c.Verb {
 	case engine.DropMsg:
 		return "drop"
+	case engine.CutLink:
+		text := "the link between " + o.name(c.From) + " and " + o.name(c.To) + " was cut"
+		if c.N == engine.OneWay {
+			text = "the link from " + o.name(c.From) + " to " + o.name(c.To) + " was cut"
+		}
+		if slices.ContainsFunc(later, func(p *timeline.Point) bool { return len(p.State().Cuts()) == 0 }) {
+			return text + " for a while"
+		}
+		return text
 	case engine.PartitionHosts:
 		side, _, _ := strings.Cut(c.Key, " |")
 		names := prose.FormatEach(findMinority(p.State(), strings.Fields(side)), func(host string) string {
@@ -131,8 +140,19 @@ func (o *oracle) areClausesOf(clauses []string, faults []*timeline.Point) bool {
 	return len(clauses) == len(faults)
 }
 
+func (o *oracle) hasDelays() bool {
+	return o.countDelayed() > 0 || slices.ContainsFunc(o.end.Line()[1:], delay.IsRelease)
+}
+
+func (o *oracle) countDelayed() int {
+	return len(o.session.Inputs.InstructionsAt(o.end).Delayed.In(o.w))
+}
+
 // checkFaults returns what is wrong with the line about the faults, in any of its lengths.
 func (o *oracle) checkFaults() (problems []string) {
+	if o.hasDelays() { // they are no steps, and the replays below cannot repeat them
+		return nil
+	}
 	if (o.faults == nil) != (o.closing.faultLines == nil) {
 		return []string{fmt.Sprintf("%d faults have %d lines", len(o.faults), len(o.closing.faultLines))}
 	}
@@ -153,16 +173,16 @@ func (o *oracle) checkFaults() (problems []string) {
 		if m[3] != "" && !o.areClausesOf(named, dated) {
 			problems = append(problems, fmt.Sprintf("%q has the steps of other faults", line))
 		}
-		if i == 0 && m[1] == "Cause" && !o.isCause(named, true) && !o.isCause(named, false) {
+		if i == 0 && m[1] == "Cause" && !o.isCause(named, o.closing.Statements[0]) {
 			problems = append(problems, "no replay confirms the cause")
 		}
 	}
 	return problems
 }
 
-// isHarmed reports whether a run has the kind of harm that the headline states.
-func (o *oracle) isHarmed(end *timeline.Point) bool {
-	w, worst := end.State(), o.closing.Statements[0].Findings[0]
+// isHarmed reports whether a run has the kind of harm that a statement is about.
+func (o *oracle) isHarmed(end *timeline.Point, st recap.Statement) bool {
+	w, worst := end.State(), st.Findings[0]
 	switch worst.Kind {
 	case recap.Violation, recap.LesserViolation:
 		return end.Score[slices.IndexFunc(w.System().Properties(), func(p engine.Property) bool {
@@ -172,24 +192,30 @@ func (o *oracle) isHarmed(end *timeline.Point) bool {
 		return lacksQuorum(w)
 	case recap.Failed, recap.Retried:
 		return slices.ContainsFunc(w.History().Ops(), func(op *engine.Op) bool {
-			return op.Outcome == engine.Failed || op.Outcome == engine.Unknown
+			return op.Outcome == engine.Failed || op.Outcome == engine.Unknown || strings.HasPrefix(op.Value, "kept ")
 		})
 	}
 
 	switch other := newOracleAt(o.session, o.closing, end); worst.Kind {
-	case recap.FalseLock, recap.LostWrite, recap.Duplicate:
-		return other.isTrue(o.closing.Statements[0].Sentence())
+	case recap.FalseLock, recap.LostWrite, recap.Duplicate, recap.OtherEnd, recap.Handover:
+		return other.isTrue(st.Sentence())
 	case recap.Outage:
 		return other.measureOutages() > 0
 	case recap.Takeover:
-		return other.countTakeovers() > 0
+		return o.countTakeoversIn(w) > 0
+	case recap.Waiting: // a replay goes on until it has ended
+		return recap.Summarize(end.Line(), delay.After(end)).Has(recap.Waiting, recap.Failed)
 	}
 	return recap.Summarize(end.Line(), delay.After(end)).Has(worst.Kind) // the laws in package whatif check these findings
 }
 
-// isCause reports whether the run is unharmed without faults, and harmed with only those that the clauses name.
-func (o *oracle) isCause(clauses []string, isRedirected bool) bool {
-	if o.isHarmed(o.replayWith(nil, isRedirected)) {
+// isCause reports whether the run lacks the harm of a statement without faults, and has it with only those that the clauses name.
+func (o *oracle) isCause(clauses []string, st recap.Statement) bool {
+	return o.isCauseInReplays(clauses, st, true) || o.isCauseInReplays(clauses, st, false)
+}
+
+func (o *oracle) isCauseInReplays(clauses []string, st recap.Statement, isRedirected bool) bool {
+	if o.isHarmed(o.replayWith(nil, isRedirected), st) {
 		return false
 	}
 	for set := range uint(1) << len(o.faults) {
@@ -199,7 +225,7 @@ func (o *oracle) isCause(clauses []string, isRedirected bool) bool {
 				faults = append(faults, p)
 			}
 		}
-		if bits.OnesCount(set) == len(clauses) && o.areClausesOf(clauses, faults) && o.isHarmed(o.replayWith(faults, isRedirected)) {
+		if bits.OnesCount(set) == len(clauses) && o.areClausesOf(clauses, faults) && o.isHarmed(o.replayWith(faults, isRedirected), st) {
 			return true
 		}
 	}
@@ -305,6 +331,23 @@ func redirectCall(c engine.Choice, to *engine.World) engine.Choice {
 	return c
 }
 
+// isAttributed checks a sentence that gives the faults which have caused a statement, and then its clause.
+func (o *oracle) isAttributed(m []string) bool {
+	for _, st := range o.closing.Statements {
+		cause, isThatStatement := strings.CutSuffix(m[1], ", "+narrate.Clean(st.Clause)+".")
+		if !isThatStatement || !o.isTrue(narrate.Clean(st.Sentence())) {
+			continue
+		}
+		if strings.HasPrefix(cause, "of the ") {
+			return o.hasDelays() || o.isCause(prose.FormatEach(o.faults, o.tellFault), st)
+		}
+
+		cause = regexp.MustCompile(` \(steps? .+\)`).ReplaceAllString(cause, "")
+		return o.hasDelays() || o.isCause(expandClauses(strings.ReplaceAll(cause, ", and ", "; ")), st)
+	}
+	return false
+}
+
 // baselineClaims returns the claims about the run without faults. No form has "would".
 func baselineClaims() []claim {
 	const without = `Without (?:any of the faults|the \w+), `
@@ -322,10 +365,16 @@ func baselineClaims() []claim {
 			other := o.replayWith(nil, true).State()
 			differs := func(op *engine.Op) bool {
 				same := o.findSame(other, op)
-				return same == nil || same.Outcome != engine.OK || same.Value != op.Value
+				return same == nil || same.Outcome != op.Outcome || same.Value != op.Value
 			}
-			return len(o.listFailures()) == 0 && !slices.ContainsFunc(o.listOps("", engine.OK), differs)
+			return !slices.ContainsFunc(o.listOps("", engine.OK, engine.Failed, engine.Unknown), differs)
 		}},
-		{without + `that could have happened too\.`, func(o *oracle, _ []string) bool { return o.isHarmed(o.replayWith(nil, true)) }},
+		{without + `that could have happened too\.`, func(o *oracle, _ []string) bool {
+			return o.isHarmed(o.replayWith(nil, true), o.closing.Statements[0]) || o.isHarmed(o.replayWith(nil, false), o.closing.Statements[0])
+		}},
+		{without + `it could have ended as (\w+)\.`, func(o *oracle, m []string) bool {
+			return findLastValue(o.replayWith(nil, true).State(), o.closing.Statements[0].Findings[0].Subject) == m[1]
+		}},
+		{`Because (.+)`, (*oracle).isAttributed},
 	}
 }

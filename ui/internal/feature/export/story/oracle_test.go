@@ -24,8 +24,8 @@ import (
 )
 
 // This file checks the sentences of a closing against the run. It reads the steps, the nodes' fields, the facts and the
-// history, whereas the closing reads the cards. oracle_faults_test.go checks the faults and the causes. The findings behind
-// the sentences have laws of their own, in package whatif.
+// history, whereas the closing reads the cards. oracle_faults_test.go checks the faults and the causes, and
+// oracle_course_test.go what has happened on the way. The findings behind the sentences have laws of their own, in package whatif.
 
 // oracle knows how a run in simulated time has ended.
 type oracle struct {
@@ -146,13 +146,22 @@ func (o *oracle) hasLed(name string) bool {
 	return slices.Contains(leaders, name)
 }
 
-// countTakeovers returns how often a node has led after another.
-func (o *oracle) countTakeovers() int {
-	var reigns []engine.NodeID
-	for f := range o.w.Facts().Of(o.w.System().Schema().Elected) {
-		reigns = append(reigns, f.Node)
+// countTakeovers returns how often a node has led after another since the first fault.
+func (o *oracle) countTakeovers() int { return o.countTakeoversIn(o.w) }
+
+// countTakeoversIn is countTakeovers for a state of this run or of a replay.
+func (o *oracle) countTakeoversIn(w *engine.World) int {
+	count := func(w *engine.World) int {
+		var reigns []engine.NodeID
+		for f := range w.Facts().Of(w.System().Schema().Elected) {
+			reigns = append(reigns, f.Node)
+		}
+		return max(0, len(slices.Compact(reigns))-1)
 	}
-	return max(0, len(slices.Compact(reigns))-1)
+	if o.faults == nil {
+		return count(w)
+	}
+	return count(w) - count(o.faults[0].Parent.State())
 }
 
 func nameRequest(w *engine.World, op *engine.Op) string {
@@ -273,7 +282,7 @@ func (o *oracle) measureOutages() int {
 func listHolders(w *engine.World) (names []string) {
 	holdsLock := func(r engine.Row) bool { return strings.Contains(r.Label+r.Text, "has lock") }
 	for _, n := range w.System().Nodes() {
-		if card, _ := w.Card(n.ID); slices.ContainsFunc(card.Rows, holdsLock) {
+		if card, _ := w.Card(n.ID); card.State == "has lock" || slices.ContainsFunc(card.Rows, holdsLock) {
 			names = append(names, string(n.ID))
 		}
 	}
@@ -296,10 +305,20 @@ func (o *oracle) hasSecondHolder() bool {
 
 // hasStepDuringFailure reports whether a step that matches was taken while a failed request was open.
 func (o *oracle) hasStepDuringFailure(matches func(p *timeline.Point, op *engine.Op) bool) bool {
-	return slices.ContainsFunc(o.listFailures(), func(failed *engine.Op) bool {
+	return o.hasStepDuring(o.listFailures(), matches)
+}
+
+// hasStepDuringHoldUp is hasStepDuringFailure, but also covers a successful request that the headline is about.
+func (o *oracle) hasStepDuringHoldUp(matches func(p *timeline.Point, op *engine.Op) bool) bool {
+	return o.hasStepDuring(slices.Concat(o.listFailures(), o.closing.Lead.Findings[0].Request), matches)
+}
+
+// hasStepDuring reports whether a step that matches was taken while one of some operations was open.
+func (o *oracle) hasStepDuring(ops []*engine.Op, matches func(p *timeline.Point, op *engine.Op) bool) bool {
+	return slices.ContainsFunc(ops, func(op *engine.Op) bool {
 		return slices.ContainsFunc(o.end.Line()[1:], func(p *timeline.Point) bool {
-			open := p.Parent.State().History().Pending(failed.Client)
-			return open != nil && open.ID == failed.ID && matches(p, open)
+			open := p.Parent.State().History().Pending(op.Client)
+			return open != nil && open.ID == op.ID && matches(p, open)
 		})
 	})
 }
@@ -365,6 +384,17 @@ func requestClaims() []claim {
 				return c.Verb != engine.FireTimer || !o.w.System().Role(c.From).Client || p.Parent.State().History().Pending(c.From) == nil
 			}
 			return len(o.listFailures()) == 0 && number(m[2]) > 0 && number(m[2]) <= len(slices.DeleteFunc(slices.Clone(o.end.Line()), isOther))
+		}},
+		{`(✓ )?No request failed after the (?:first )?\w+\.`, func(o *oracle, _ []string) bool {
+			return len(o.listFailures()) > 0 && !o.hasStepDuringFailure(func(p *timeline.Point, _ *engine.Op) bool { return p.Step >= o.faults[0].Step })
+		}},
+		{`(No request [^,]+), (?:but|and) ((?:the cluster|some|a message) .+)`, func(o *oracle, m []string) bool {
+			return o.isTrue(m[1]+".") && o.isTrue(narrate.Capitalize(m[2]))
+		}},
+		{requests + ` have not succeeded(?:, (.+))?\.`, func(o *oracle, m []string) bool {
+			unsuccessful := []engine.Outcome{engine.Pending, engine.Failed, engine.Unknown}
+			isNamed := func(op *engine.Op) bool { return !o.isRetried(op) && (m[3] == "" || o.hasSequel(op, m[3])) }
+			return len(o.listOps("", unsuccessful...)) > number(m[2]) && slices.ContainsFunc(o.listOps(m[1], unsuccessful...), isNamed)
 		}},
 		{request + ` failed ` + times + `(, .+|)\.`, func(o *oracle, m []string) bool {
 			return len(o.listOps(m[1], engine.Failed)) >= number(m[2]) && o.isTrue(m[1]+" failed"+m[3]+".")
@@ -461,6 +491,10 @@ func (o *oracle) hasSequel(op *engine.Op, words string) bool {
 	}
 
 	value := findWrittenValue(op)
+	if lost := regexp.MustCompile(`^and (.+?)(?: and \d+ more)? are lost$`).FindStringSubmatch(words); lost != nil {
+		values := splitList(lost[1])
+		return values[0] == value && !slices.ContainsFunc(values, func(value string) bool { return o.isChosen(value) || o.isStored(value) })
+	}
 	if copies := regexp.MustCompile(`^\w+ ` + value + ` has (\d+|no) cop`).FindStringSubmatch(words); copies != nil {
 		const pipeline = 3 // a crashed node that has been replaced does not count
 		hasCrashed := func(n engine.NodeSpec) bool {
@@ -483,31 +517,31 @@ func (o *oracle) hasSequel(op *engine.Op, words string) bool {
 func failureClaims() []claim {
 	return []claim{
 		{`(\w+) crashed(?: before it could answer|, which ended its request)\.`, func(o *oracle, m []string) bool {
-			return o.hasStepDuringFailure(func(p *timeline.Point, _ *engine.Op) bool {
+			return o.hasStepDuringHoldUp(func(p *timeline.Point, _ *engine.Op) bool {
 				return p.Choice.Verb == engine.CrashHost && o.name(p.Choice.From) == m[1]
 			})
 		}},
 		{`(\w+) was cut off from (\w+) before it could answer\.`, func(o *oracle, m []string) bool {
-			return o.hasStepDuringFailure(func(p *timeline.Point, op *engine.Op) bool {
+			return o.hasStepDuringHoldUp(func(p *timeline.Point, op *engine.Op) bool {
 				return slices.ContainsFunc(p.State().Cuts(), func(cut [2]engine.HostID) bool {
 					return o.name(engine.NodeID(cut[0])) == m[1] && string(cut[1]) == m[2] && string(op.Client) == m[2]
 				})
 			})
 		}},
 		{`(?:The request (?:that \w+ forwarded )?to (\w+)|(\w+)'s answer) was (?:dropped|lost, because (?:\w+ was (down)|the link from \w+ to \w+ was (cut)))\.`, func(o *oracle, m []string) bool {
-			return o.hasStepDuringFailure(func(p *timeline.Point, _ *engine.Op) bool {
+			return o.hasStepDuringHoldUp(func(p *timeline.Point, _ *engine.Op) bool {
 				c, w := p.Choice, p.Parent.State()
 				isThatMessage := c.Verb == engine.DropMsg && (o.name(c.To) == m[1] || o.name(c.From) == m[2])
 				return isThatMessage && w.Up(c.To) == (m[3] == "") && (m[4] == "" || !w.Connected(c.From, c.To))
 			})
 		}},
 		{`((\w+).+), and that answer is lost\.`, func(o *oracle, m []string) bool {
-			return o.isTrue(m[1]+".") && o.hasStepDuringFailure(func(p *timeline.Point, op *engine.Op) bool {
+			return o.isTrue(m[1]+".") && o.hasStepDuringHoldUp(func(p *timeline.Point, op *engine.Op) bool {
 				return p.Choice.Verb == engine.DropMsg && o.name(p.Choice.From) == m[2] && p.Choice.To == op.Client
 			})
 		}},
 		{`When \w+ timed out: (.+)`, func(o *oracle, m []string) bool {
-			return o.hasStepDuringFailure(func(p *timeline.Point, op *engine.Op) bool {
+			return o.hasStepDuringHoldUp(func(p *timeline.Point, op *engine.Op) bool {
 				w := p.Parent.State()
 				isObstacle := slices.ContainsFunc(outlook.Of(w).Waits, func(wait progress.Wait) bool { return strings.Contains(wait.Obstacle, m[1]) })
 				return p.Choice.Verb == engine.FireTimer && p.Choice.From == op.Client && (isObstacle || isCapacityOf(w, m[1]))
@@ -589,13 +623,16 @@ func (o *oracle) listExempt() (texts []string) {
 	for _, op := range o.w.History().Ops() {
 		texts = append(texts, recap.TraceWrite(o.end, op).AfterHeal)
 	}
+	for _, p := range o.faults {
+		texts = append(texts, outlook.FindStakes(p.Parent.State())[string(p.Choice.From)])
+	}
 	return append(texts, outlook.DescribeRisk(o.w), report.Uninformed.Reason, report.Stranded)
 }
 
 var claims []claim
 
 func init() { // some claims refer to isTrue, which refers to claims
-	claims = slices.Concat(choiceClaims(), requestClaims(), failureClaims(), clusterClaims(), baselineClaims())
+	claims = slices.Concat(baselineClaims(), courseClaims(), choiceClaims(), requestClaims(), failureClaims(), clusterClaims())
 }
 
 // isTrue reports whether a sentence has a known form, and holds.

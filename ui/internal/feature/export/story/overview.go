@@ -71,8 +71,8 @@ func (st *story) newOverview(last *visit) cards.Card {
 	for _, end := range st.tour.Endings {
 		if i := slices.IndexFunc(st.visits, func(v *visit) bool { return v.point == end && v.outcome != nil }); i >= 0 {
 			headlines = append(headlines, labelEnding(st.tour, end, st.visits[i].outcome.Headline))
-			if text := st.visits[i].outcome.Text(); text != "" {
-				remarks = append(remarks, cards.Remark{Text: labelEnding(st.tour, end, text)})
+			if text := st.visits[i].outcome.describeIn(st.tour.NameEnding(end)); text != "" {
+				remarks = append(remarks, cards.Remark{Text: text})
 			}
 		}
 	}

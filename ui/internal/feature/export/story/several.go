@@ -48,6 +48,26 @@ func closeOnBoth(session *session.Session, begin int, both [2]pace.Ending, recor
 	return c
 }
 
+// DescribeOutcome returns the headline for one of the endings of a session.
+func DescribeOutcome(session *session.Session, end *timeline.Point) string {
+	begin, _ := session.Journal.Trim()
+	return conclude(session, begin, end, nil).Headline
+}
+
+// describeIn returns all that may follow the headline as a paragraph about the ending with a name, such as "ending 2".
+func (c *Closing) describeIn(name string) string {
+	text := c.Text()
+	switch {
+	case text == "":
+		return ""
+	case c.faultLines != nil:
+		return "In " + name + ", " + c.faultSentences + strings.TrimPrefix(text, c.faultLines[0])
+	case c.note != "":
+		return narrate.Capitalize(name) + " has the note " + strings.TrimPrefix(text, noteLabel)
+	}
+	return narrate.Capitalize(name) + ": " + text
+}
+
 // addOtherEndings names the ending at a session's cursor, which c is about, and adds the headlines of the tour's others.
 func (c *Closing) addOtherEndings(session *session.Session, begin int, tour *rundoc.Tour) {
 	own := session.Timeline.Cursor()

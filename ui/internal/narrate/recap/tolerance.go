@@ -1,0 +1,85 @@
+package recap
+
+import (
+	"cmp"
+	"slices"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/internal/prose"
+	"synod/ui/internal/narrate/delay"
+	"synod/ui/internal/narrate/outlook"
+)
+
+// This file finds why a cluster has survived its faults.
+
+// DescribeAdoption returns the protocol's sentence on why a proposal was answered with another value, or "".
+func (s Summary) DescribeAdoption() string {
+	if len(s.Chosen) != 1 {
+		return ""
+	}
+	return s.explainDefeat("")
+}
+
+// ExplainTolerance returns who can get a quorum despite a crash or a cut. If none is left, it returns who has got one despite
+// an earlier fault. It may return "".
+func (s Summary) ExplainTolerance() string {
+	return cmp.Or(DescribeCapacity(s.End.State()), s.describeRemainingQuorum())
+}
+
+// maxSearchedSteps is how many steps after a fault are searched for a quorum.
+const maxSearchedSteps = 200
+
+// describeRemainingQuorum returns a sentence on the first quorum that has done without a voter which was down or cut off, or
+// whose message was lost or delayed. It returns "" if there is none.
+func (s Summary) describeRemainingQuorum() string {
+	var missed []engine.Choice
+	searched := 0
+	for _, p := range s.line[1:] {
+		missed = append(missed, delay.Before(p)...)
+		if c := p.Choice; c.Verb == engine.DropMsg && p.Parent.State().Connected(c.From, c.To) {
+			missed = append(missed, p.Choice)
+		}
+		if searched == 0 && missed == nil && !changesOutage(p) {
+			continue
+		}
+
+		searched++
+		if sentence := describeQuorumWithout(p, missed); sentence != "" || searched > maxSearchedSteps {
+			return sentence
+		}
+	}
+	return ""
+}
+
+// describeQuorumWithout returns a sentence if a quorum has formed in the step to p that lacks a voter which is out of reach, or
+// whose message is among the missed ones. Otherwise it returns "".
+func describeQuorumWithout(p *timeline.Point, missed []engine.Choice) string {
+	w, step := p.State(), p.Explain()
+	if step == nil {
+		return ""
+	}
+
+	sys := w.System()
+	name := func(id engine.NodeID) string { return NameNode(w, id) }
+	for _, q := range step.Quorums {
+		if len(q.Nodes) == 0 {
+			continue
+		}
+
+		// A host may run several nodes, which have its name.
+		members, counter := prose.FormatEach(q.Nodes, name), cmp.Or(q.By, q.Nodes[0])
+		var absent []string
+		for _, n := range sys.Nodes() {
+			hasMissed := slices.ContainsFunc(missed, func(c engine.Choice) bool { return c.From == n.ID || c.To == n.ID })
+			isAffected := outlook.IsVoter(sys, n.ID) && n.Host != sys.HostOf(counter) && (hasMissed || !w.Connected(counter, n.ID))
+			if isAffected && !slices.Contains(members, name(n.ID)) && !slices.Contains(absent, name(n.ID)) {
+				absent = append(absent, name(n.ID))
+			}
+		}
+		if absent != nil {
+			return prose.List(members) + prose.Plural(len(members), " was", " were") + " a quorum without " + prose.List(absent) + "."
+		}
+	}
+	return ""
+}
