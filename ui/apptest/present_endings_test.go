@@ -248,9 +248,20 @@ func TestViewerDoesNotFollowTheAuthorToTheSavedPosition(t *testing.T) {
 	expectJump("html", true)
 }
 
-func TestEndingKeepsTheRequestThatDidNotSucceed(t *testing.T) {
+func TestNarrowEndingsTellBothOutcomesAboveOneWholePicture(t *testing.T) {
 	lecture := recordTwoEndings(t, "quorum", "call c1 put tea mint via dev1", 14, [2][]string{
 		{"call c2 put tea chai via dev2", "call c1 get tea via dev3"},
+		{"crash dev2; call c2 put tea chai via dev2", "restart dev2; call c1 get tea via dev3"},
+	})
+	want := []string{"are siblings.", "c2's put(tea, chai) got no result", "the history of ending 1", "mint [1 0 0]", "chai [0 1 0]"}
+	presentFile(t, lecture).pressUntil("pgdown", "━ ending 2 ━").expect(want...)
+	openFile(t, 80, 24, lecture, Options{}).press("end").expect(want...)
+	openFile(t, 200, 60, lecture, Options{}).press("end").expect("chai [0 1 0]", "outcome unknown").expectNot("the history of ending")
+}
+
+func TestEndingKeepsTheRequestThatDidNotSucceed(t *testing.T) {
+	lecture := recordTwoEndings(t, "quorum", "call c1 put tea mint via dev1", 14, [2][]string{
+		{"crash dev3"},
 		{"crash dev2; call c2 put tea chai via dev2", "restart dev2; call c1 get tea via dev3"},
 	})
 	if _, right := sidesOfEndings(t, lecture); !strings.Contains(right, "c2 put chai") {

@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine/timeline"
+	"synod/ui/internal/feature/export/story"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/screen/part/compare"
 	"synod/ui/internal/screen/part/runview"
@@ -82,6 +83,7 @@ func (s *Screen) showBothEndings() tea.Cmd {
 	var sides [2]compare.Ending
 	for i, ending := range both {
 		sides[i] = compare.Ending{Last: ending.Last.ID(), Title: ending.Title, Note: narrate.Clean(strings.ReplaceAll(ending.Note, "\n", " "))}
+		sides[i].Outcome = story.DescribeOutcome(s.run.Session, ending.Last)
 	}
 
 	other, err := s.openOtherEnding(sides)

@@ -330,8 +330,12 @@ func (c *Comparison) drawTitledPictures(f *runview.Frame, r canvas.Rect, kind pi
 		titles[i] = canvas.Rect{X: leftEdges[side], Y: r.Y, W: width, H: titleRows}
 		pictures[i] = canvas.Rect{X: leftEdges[side], Y: r.Y + titleRows, W: width, H: r.H - titleRows}
 	}
+	if whole := c.chooseWholeEnding(f, kind, pictures[0], r.W); whole >= 0 {
+		c.drawWholeEnding(f, whole, titles, pictures, r)
+		return
+	}
 	if c.endings != nil {
-		pictures = c.drawEndingNotes(f, pictures)
+		pictures = c.drawEndingNotes(f, pictures, c.endings.runs)
 	}
 
 	c.drawPictures(f, kind, titles, pictures)
@@ -418,7 +422,6 @@ func (c *Comparison) drawRun(f *runview.Frame, i int, kind pictureKind, title, p
 	if c.inFog || c.host.IsPresenting() { // a mark on the next step would look like a difference
 		v.Rows = nil
 	}
-	rule.HLine(0, 0, title.W, "━", canvas.Plain)
 	name := c.fitTitle(i, title.W-4)
 	if f.RunNames != nil {
 		name = f.RunNames[i]
@@ -429,7 +432,7 @@ func (c *Comparison) drawRun(f *runview.Frame, i int, kind pictureKind, title, p
 	if kind == networks && !strings.Contains(name, narrate.DescribeAlterations(v.World.System())) {
 		room -= len(" 10 rules off ") + 3
 	}
-	end := rule.TextMax(1, 0, room, " "+name+" ", canvas.Plain.Bold())
+	end := drawRule(f, title, name, room)
 	switch kind {
 	case stateGrids:
 		pane.DrawGrid(f.Padded(picture), &v)
@@ -448,6 +451,13 @@ func (c *Comparison) drawRun(f *runview.Frame, i int, kind pictureKind, title, p
 		status = net.StatusForExport
 	}
 	runview.DrawCondition(rule.In(canvas.Rect{X: end, W: title.W - end, H: 1}), status(view))
+}
+
+// drawRule draws a rule across r with a name in at most room cells, and returns where the name ends.
+func drawRule(f *runview.Frame, r canvas.Rect, name string, room int) (end int) {
+	rule := f.Canvas.In(r)
+	rule.HLine(0, 0, r.W, "━", canvas.Plain)
+	return rule.TextMax(1, 0, room, " "+name+" ", canvas.Plain.Bold())
 }
 
 // networkView returns what the network of a run shows. Two endings differ in nearly everything, so they mark no difference.

@@ -6,6 +6,7 @@ import (
 	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/picture/diagram/cells"
 	"synod/ui/internal/picture/history"
 	"synod/ui/internal/screen/part/runview"
 	"synod/ui/internal/session"
@@ -18,6 +19,7 @@ import (
 type Ending struct {
 	Last        string // the ID of its last point
 	Title, Note string
+	Outcome     string // what has come of it, if the note does not begin with that
 	Reasons     string // sentences that follow the note as far as they fit
 }
 
@@ -73,15 +75,50 @@ func (c *Comparison) leftToRight() [2]int {
 	return [2]int{0, 1}
 }
 
+// chooseWholeEnding returns the index of the run whose history gets the whole width, because it would lose the vectors or ballots
+// that decide in one side. It returns -1 if both pictures fit, or the runs are no endings.
+func (c *Comparison) chooseWholeEnding(f *runview.Frame, kind pictureKind, side canvas.Rect, width int) int {
+	if c.endings == nil || kind != histories {
+		return -1
+	}
+
+	whole, most := -1, 1
+	for _, i := range c.leftToRight() { // in a tie, the second ending is the one that the audience has just seen
+		if losses := f.Run.HistoryPicture(c.historyView(f, i)).CountLosses(cells.Ruler, side.W, width, side.H); losses >= most {
+			whole, most = i, losses
+		}
+	}
+	return whole
+}
+
+// drawWholeEnding tells both outcomes side by side in r, and draws the history of the run whole below them.
+func (c *Comparison) drawWholeEnding(f *runview.Frame, whole int, titles, sides [2]canvas.Rect, r canvas.Rect) {
+	endings := c.endings.runs
+	for i, e := range endings {
+		endings[i].Note = strings.TrimSpace(e.Outcome + "\n" + e.Note)
+		drawRule(f, titles[i], c.view.Title[i], titles[i].W-2)
+	}
+
+	below := c.drawEndingNotes(f, sides, endings)[0]
+	rule := canvas.Rect{X: r.X, Y: below.Y, W: r.W, H: 1}
+	drawRule(f, rule, "the history of "+c.view.Title[whole], rule.W-2)
+
+	picture := canvas.Rect{X: r.X, Y: below.Y + 1, W: r.W, H: below.H - 1}
+	f.Run.DrawHistory(f.Canvas.In(picture), c.historyView(f, whole), "")
+	if whole == 1 {
+		c.secondPicture = picture // for mouse clicks
+	}
+}
+
 // drawEndingNotes draws the note of each ending at the top of its side, and returns the areas below them. The pictures
 // stay level with each other, and keep two thirds of the rows.
-func (c *Comparison) drawEndingNotes(f *runview.Frame, sides [2]canvas.Rect) [2]canvas.Rect {
+func (c *Comparison) drawEndingNotes(f *runview.Frame, sides [2]canvas.Rect, endings [2]Ending) [2]canvas.Rect {
 	rows := 0
 	for i, side := range sides {
 		area := f.Padded(side)
 		w, h := area.Size()
-		lines := fitNote(c.endings.runs[i].Note, w, h/3)
-		lines = append(lines, fitReasons(c.endings.runs[i].Reasons, w, h/3-len(lines))...)
+		lines := fitNote(endings[i].Note, w, h/3)
+		lines = append(lines, fitReasons(endings[i].Reasons, w, h/3-len(lines))...)
 		for y, line := range lines {
 			area.TextMax(0, y, w, line, canvas.Plain.Bold())
 		}
