@@ -2,7 +2,6 @@ package cli
 
 import (
 	"cmp"
-	"os"
 	"path/filepath"
 	"slices"
 
@@ -28,19 +27,17 @@ func (a *app) rememberSource(arg string) {
 	case t.IsFile() && isRegularFile(t.Name):
 		kept, _ = filepath.Abs(t.Name)
 	}
+	a.screen.opened = kept
 	_ = userdata.KeepList(kept) // on failure, --last opens only the recording
 }
 
-// findLastLecture returns the lecture that was the user's last run, or nil. recordings are the newest first.
+// findLastLecture returns the lecture that was the user's last run, or nil. recordings are those of userdata.ListByUse.
 func findLastLecture(recordings []userdata.Recording) *playlist.Shown {
 	for lecture, changed := range playlist.SavedLectures() {
 		if !lecture.HasBegun() { // its program was killed, or is still open
 			continue
 		}
-		if len(recordings) == 0 || lecture.IndexOf(recordings[0].Path) >= 0 {
-			return lecture
-		}
-		if info, err := os.Stat(recordings[0].Path); err == nil && info.ModTime().Before(changed) {
+		if len(recordings) == 0 || lecture.IndexOf(recordings[0].Path) >= 0 || recordings[0].Used.Before(changed) {
 			return lecture
 		}
 		break
@@ -56,7 +53,7 @@ func (a *app) restoreUnrecordedScene(recordings []userdata.Recording) *tui.Scene
 		return nil
 	}
 
-	_, _, kept := a.loadKeptSource()
+	_, _, kept := a.loadKeptSource("")
 	isSaved := func(entry string) bool { return slices.Contains(lecture.Source().Entries, entry) }
 	list := a.restoreLecture(lecture, kept, kept != nil && slices.ContainsFunc(a.screen.shown.Source().Entries, isSaved))
 	if list == nil {
@@ -93,7 +90,7 @@ func findLectureLayout(lecture *playlist.Shown, recordings []userdata.Recording)
 
 // mentionUnfinishedLecture tells the user of --last, if that would continue the playlist that is being opened.
 func (a *app) mentionUnfinishedLecture() {
-	recordings, _ := userdata.List() // without them, a lecture may still have stopped on a slide
+	recordings, _ := userdata.ListByUse() // without them, a lecture may still have stopped on a slide
 	last := findLastLecture(recordings)
 	if last == nil {
 		return
@@ -106,9 +103,11 @@ func (a *app) mentionUnfinishedLecture() {
 	}
 }
 
-// loadKeptSource is loadScriptOrPlaylist for what rememberSource has recorded. Its results are zero if there is nothing.
-func (a *app) loadKeptSource() (s *script.Script, name string, list []tui.Scene) {
-	if kept := userdata.KeptList(); kept != "" {
+// loadKeptSource is loadScriptOrPlaylist for what rememberSource has recorded for a recording, which may be "". Its results
+// are zero if there is nothing.
+func (a *app) loadKeptSource(recording string) (s *script.Script, name string, list []tui.Scene) {
+	if kept := userdata.KeptList(recording); kept != "" {
+		a.screen.opened = kept
 		if s, name, list, err := a.loadScriptOrPlaylist(kept); err == nil {
 			return s, name, list
 		}
@@ -119,7 +118,7 @@ func (a *app) loadKeptSource() (s *script.Script, name string, list []tui.Scene)
 // restoreSource returns the script that r was recorded from, if its lecture or the remembered file or playlist still
 // has it. It reopens a playlist at that entry.
 func (a *app) restoreSource(r *userdata.Recording) *script.Script {
-	file, name, list := a.loadKeptSource()
+	file, name, list := a.loadKeptSource(r.Path)
 	if list != nil || !r.Of(name) {
 		file = nil
 	}

@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -45,6 +46,7 @@ type screenFlags struct {
 	links             string          // how the network draws its links: one of linkStyles
 	asciiIsDefault    bool            // neither a flag, nor the settings file, nor the environment sets ascii
 	source            *script.Script  // the script that a resumed recording goes on with
+	opened            string          // the file or the playlist, for a later --last
 	play              *tui.Simulation // set if the cluster runs by itself
 }
 
@@ -132,6 +134,7 @@ func (a *app) runScreen(s *script.Script, name string) error {
 		Lecture:  lecture,
 		Site:     f.site,
 		Source:   f.source,
+		Origin:   f.opened,
 		Practice: f.practice,
 		Play:     f.play,
 		NoHold:   f.noHold,
@@ -177,6 +180,7 @@ func (a *app) presentScript(s *script.Script, name string) error {
 		options := tui.Options{
 			Open:     s,
 			Source:   a.screen.source,
+			Origin:   a.screen.opened,
 			Name:     name,
 			Playlist: a.screen.playlist,
 			Scene:    a.screen.scene,
@@ -350,10 +354,10 @@ func (a *app) addGoOnFlag(cmd *cobra.Command) {
 	cmd.Flags().BoolVar(&a.goOn, "go-on", false, "if a step is impossible or diverges from the recording, report it and continue")
 }
 
-// continueLast opens the newest readable recording at its end, with its script, its playlist and,
+// continueLast opens the readable recording that was used last, at its end, with its script, its playlist and,
 // unless one was given, its layout. It warns about any recordings that it skipped.
 func (a *app) continueLast(layoutGiven bool) error {
-	all, err := userdata.List()
+	all, err := userdata.ListByUse()
 	if err != nil {
 		return err
 	}
@@ -386,7 +390,11 @@ func (a *app) continueLast(layoutGiven bool) error {
 		}
 		a.nameLastRecording(r)
 		a.screen.at = tui.AtEnd
-		a.screen.source = session.SourceOf(s, a.restoreSource(&r), r.Name, presets.Protocols())
+		file := a.restoreSource(&r)
+		a.screen.source = session.SourceOf(s, file, r.Name, presets.Protocols())
+		if a.screen.source == nil && file != nil && !file.BuiltIn && file.File != "" {
+			a.warnf("%s has changed, so your last run no longer fits it; this is that run, and the file stays as it is", filepath.Base(file.File))
+		}
 		_, warnings, _ := recfile.Resolve(s, a.screen.source) // the source has the script of an old what-if
 		a.warnOfIgnoredLines(warnings)
 		if layout := userdata.KeptLayout(r.Path); !layoutGiven && slices.Contains(tui.Layouts, layout) {

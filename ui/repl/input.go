@@ -10,6 +10,7 @@ import (
 
 	"synod/internal/usertext"
 	"synod/ui/internal/narrate"
+	"synod/ui/internal/storage/userdata"
 )
 
 // input is a line or, if end is set, the end of the input with any error.
@@ -90,7 +91,11 @@ func (r *repl) readEvalLoop(lines <-chan input, ended <-chan error, prompt bool)
 			continue
 		}
 		r.session.Journal.Retry()
+		at, logged := r.session.Timeline.Cursor(), r.session.Journal.Len()
 		r.execInput(strings.TrimSpace(narrate.Clean(next.line)))
+		if j := r.session.Journal; j.Path() != "" && (r.session.Timeline.Cursor() != at || j.Len() != logged) {
+			userdata.Action{Recording: j.Path(), Source: r.opts.Origin}.Save()
+		}
 		if r.hasQuit {
 			r.printf("Left at step %d.", r.session.Timeline.Cursor().Step)
 			return r.out.Flush()

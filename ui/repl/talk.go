@@ -2,6 +2,7 @@ package repl
 
 import (
 	"bufio"
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -31,6 +32,7 @@ type Options struct {
 	NoRecord bool
 	ASCII    bool
 	Source   *script.Script // if set, Open is a recording that goes on with this script; see session.SourceOf
+	Origin   string         // the path of the file or the playlist that has been opened, with which a later sitting resumes the run
 	Play     *sim.Settings  // if set, the cluster leaves Open at At and runs in simulated time
 }
 
@@ -143,8 +145,7 @@ func (r *repl) printf(format string, args ...any) {
 func playToOpeningPoint(session *session.Session, recording *script.Script, at string) string {
 	problem := session.Begin()
 	if recording != nil {
-		session.Journal.RestoreRecording(recording)
-		return problem
+		return cmp.Or(problem, session.Journal.RestoreRecording(recording))
 	}
 	if problem != "" {
 		return problem

@@ -33,7 +33,7 @@ func Talk(o Options, in io.Reader, out io.Writer, asks bool) error {
 		play = new(o.Play.settings())
 	}
 	unsaved, err := repl.Run(repl.Options{
-		Open: o.Open, Source: o.Source, Name: o.Name, At: o.At, Program: o.Program, Playlist: playlist,
+		Open: o.Open, Source: o.Source, Origin: o.Origin, Name: o.Name, At: o.At, Program: o.Program, Playlist: playlist,
 		Scene: o.Scene, NoRecord: o.NoRecord, ASCII: o.ASCII, Play: play,
 	}, in, out, asks, ended)
 	if errors.Is(err, repl.ErrHungUp) {

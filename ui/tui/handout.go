@@ -2,6 +2,7 @@ package tui
 
 import (
 	"cmp"
+	"os"
 	"slices"
 
 	"synod/engine/script"
@@ -41,6 +42,14 @@ func (a *app) beginHandOut(lecture *playlist.Shown) {
 	h.source = lecture.Source()
 	h.open = map[*runview.Run]notedRun{}
 
+	list := a.runScreen.Playlist()
+	for i := range list.Scenes {
+		path := lecture.LastRecordingOf(i)
+		if text, err := os.ReadFile(path); err == nil {
+			list.Scenes[i].LastRun = &catalog.SceneRun{Path: path, Text: string(text)}
+		}
+	}
+
 	// A resumed run gets a recording of its own only with its next step.
 	if resumed := lecture.Position().Recording; resumed != "" {
 		h.open[a.runScreen.Run()] = notedRun{recording: resumed, isOwnFile: a.options.Source == nil}
@@ -52,6 +61,9 @@ func (a *app) beginHandOut(lecture *playlist.Shown) {
 func (a *app) noteCurrentRun() {
 	h, r, list := &a.handOuts, a.runScreen.Run(), a.runScreen.Playlist()
 	h.noteCurrent(r, list)
+	if r != nil {
+		r.Document.MoveDraft(r.Journal.Path())
+	}
 
 	var cursor playlist.Cursor
 	switch {
@@ -96,6 +108,13 @@ func (h *handOuts) findLecture(r *runview.Run, list catalog.Playlist) *playlist.
 	return h.lectures[len(h.lectures)-1]
 }
 
+// findNoted returns what the account has about a run. That of a scene which is entered again begins with its last recording.
+func (h *handOuts) findNoted(r *runview.Run) notedRun {
+	noted := h.open[r]
+	noted.recording = cmp.Or(noted.recording, r.Journal.Resumed)
+	return noted
+}
+
 // noteCurrent notes the run on the screen, which may be nil.
 func (h *handOuts) noteCurrent(r *runview.Run, list catalog.Playlist) {
 	lecture := h.findLecture(r, list)
@@ -103,7 +122,7 @@ func (h *handOuts) noteCurrent(r *runview.Run, list catalog.Playlist) {
 		return
 	}
 
-	noted := h.open[r]
+	noted := h.findNoted(r)
 	if r.Running { // its steps must not get slower as it grows
 		noted.hasWhatIf = noted.hasWhatIf || noted.isWhatIf(r, r.Timeline.Cursor())
 	} else {
@@ -121,7 +140,7 @@ func (h *handOuts) noteCurrent(r *runview.Run, list catalog.Playlist) {
 
 // noteFinished notes a run that has been closed. A recording that could not be saved is not handed out.
 func (h *handOuts) noteFinished(r *runview.Run, list catalog.Playlist, recording string, isSaved bool) {
-	noted := h.open[r]
+	noted := h.findNoted(r)
 	delete(h.open, r)
 
 	if lecture := h.findLecture(r, list); lecture != nil {
@@ -137,7 +156,7 @@ func (n *notedRun) addTo(lecture *playlist.Shown, list catalog.Playlist, recordi
 	previous := n.recording
 	n.recording = cmp.Or(recording, previous)
 	if previous != "" && previous != n.recording {
-		lecture.Add(list.Index, previous, false)
+		lecture.Remove(list.Index, previous)
 	}
 
 	if n.recording != "" || list.Current().Script.Choices() == 0 {
@@ -151,7 +170,8 @@ func (n *notedRun) findWhatIf(r *runview.Run, scene *script.Script) bool {
 		return !slices.ContainsFunc(scene.Entries, func(old script.Entry) bool { return old.Kind == e.Kind && old.Text == e.Text })
 	}
 
-	return r.Journal.Edits() > 0 || slices.ContainsFunc(r.History.Doc().Visits(), func(v *rundoc.Visit) bool {
+	isChanged := r.Journal.Edits() > 0 || r.IsDraft || r.IsVariant()
+	return isChanged || slices.ContainsFunc(r.History.Doc().Visits(), func(v *rundoc.Visit) bool {
 		return n.isWhatIf(r, v.At) || (n.isOwnFile && slices.ContainsFunc(v.Text(), isAdded))
 	})
 }

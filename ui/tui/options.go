@@ -50,6 +50,7 @@ type Options struct {
 	Practice *Practice        // generated problems to ask instead of showing the list, or nil
 
 	Source   *script.Script    // if set, Open is a recording that goes on with this script; see session.SourceOf
+	Origin   string            // the path of the file or the playlist that has been opened, with which a later sitting resumes the run
 	Play     *Simulation       // if set, the cluster leaves Open at At and runs by itself
 	NoHold   bool              // playing does not hold at key moments
 	BoxLinks bool              // draw the network's links with box characters instead of braille

@@ -56,11 +56,16 @@ func (a *app) FinishRun(r *runview.Run) {
 	if unsaved == nil {
 		a.lastRecording = cmp.Or(path, a.lastRecording)
 	}
+	a.runScreen.KeepSceneRun(r)
 	a.handOuts.noteFinished(r, a.runScreen.Playlist(), path, unsaved == nil)
 }
 
 // noteUnsavedEdits preserves the unsaved edits of a run that is being closed, and tells the user where they are.
 func (a *app) noteUnsavedEdits(r *runview.Run) {
+	if r.Journal.Resumed != "" && r.SavedEdits > 0 && r.Document.IsRewritten() { // it has saved those of an earlier visit
+		a.unsavedEdits = slices.DeleteFunc(a.unsavedEdits, func(news string) bool { return news == describeDraft(r) })
+	}
+
 	hasRecordingFailed := r.Journal.WriteErr != nil // Finish reports that
 	if !r.HasUnsavedEdits() || a.options.inBrowser() || hasRecordingFailed {
 		return
@@ -69,8 +74,8 @@ func (a *app) noteUnsavedEdits(r *runview.Run) {
 	a.editNews = narrate.Clean(a.preserveEdits(r))
 
 	// The message is repeated on exit, unless it only names the recording, whose path is printed then anyway.
-	namesOnlyRecording := r.Document.Origin != document.UserFile && recordingHasEdits(r)
-	if !namesOnlyRecording {
+	namesOnlyRecording := r.Document.Origin != document.UserFile && r.Journal.LatestPath() != ""
+	if !namesOnlyRecording && !slices.Contains(a.unsavedEdits, a.editNews) {
 		a.unsavedEdits = append(a.unsavedEdits, a.editNews)
 	}
 	r.MarkSaved()
@@ -82,18 +87,16 @@ func (a *app) preserveEdits(r *runview.Run) string {
 	message := "Your edits are not saved"
 	if r.Document.Origin == document.UserFile {
 		message += " in " + r.Document.Path
-		if !a.options.NoRecord {
-			if err := storeDraft(r); err == nil {
-				return message + ". Open it again to restore them."
-			}
+		if r.Journal.LatestPath() != "" && storeDraft(r) == nil {
+			return describeDraft(r)
 		}
 	}
 
 	switch {
-	case recordingHasEdits(r) && r.Document.Origin != document.UserFile:
-		return "Your edits are kept in the recording " + r.Journal.Path()
-	case recordingHasEdits(r):
-		return message + ". They are in " + r.Journal.Path()
+	case r.Journal.LatestPath() != "" && r.Document.Origin != document.UserFile:
+		return "Your edits are kept in the recording " + r.Journal.LatestPath()
+	case r.Journal.LatestPath() != "":
+		return message + ". They are in " + r.Journal.LatestPath()
 	}
 
 	path, err := rescueEdits(r)
@@ -103,10 +106,9 @@ func (a *app) preserveEdits(r *runview.Run) string {
 	return message + ". They are in " + path
 }
 
-// recordingHasEdits reports whether a run's recording is sure to contain all its edits. A recording has the script
-// only as far as it was played, so it may lack edits that were restored from a draft.
-func recordingHasEdits(r *runview.Run) bool {
-	return r.Journal.Path() != "" && !r.IsDraft
+// describeDraft returns the message that a run's edits have been stored as a draft of its file.
+func describeDraft(r *runview.Run) string {
+	return narrate.Clean("Your edits are not saved in " + r.Document.Path + ". Open it again to restore them.")
 }
 
 func storeDraft(r *runview.Run) error {
@@ -114,7 +116,7 @@ func storeDraft(r *runview.Run) error {
 	if err != nil {
 		return err
 	}
-	return draft.Store()
+	return draft.Store(r.Journal.LatestPath())
 }
 
 // rescueEdits writes a run with its unsaved edits to a file in the temporary folder, and returns the file's path.

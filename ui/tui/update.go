@@ -49,6 +49,7 @@ func (a *app) update(msg tea.Msg) tea.Cmd {
 		if s, ok := a.front.(screen.Preparer); ok && !a.upToDate {
 			s.PrepareInput()
 		}
+		defer a.noteAction(a.readRunState())
 	}
 	var before animation.Snapshot
 	if r := a.runScreen.Run(); r != nil && a.options.Motion {

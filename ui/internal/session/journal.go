@@ -17,8 +17,10 @@ import (
 // Journal is a session's run as a file: what is wrong with the one that was opened, the user's edits, the copies, and the log.
 // It keeps the log in memory from the start, and in a file from the user's first step. Retry and Close repeat a failed write.
 type Journal struct {
-	session *Session
-	made    script.Head // has the keys that say where a recording comes from
+	session    *Session
+	made       script.Head // has the keys that say where a recording comes from
+	Resumed    string      // the path of the recording that RestoreRecording has restored, or ""
+	closedPath string      // that of the run's own, once it is closed
 
 	problem      string // the first error of the entries that have been revealed since it was reported
 	failures     int    // how many of all revealed entries have failed
@@ -199,6 +201,12 @@ func (j *Journal) Path() string {
 	return j.Disk.Path()
 }
 
+// LatestPath returns the path of the recording that has the whole run, or "". Until its next step, a resumed run has the old one.
+func (j *Journal) LatestPath() string { return cmp.Or(j.Path(), j.closedPath, j.Resumed) }
+
+// Len returns the size of the recording so far.
+func (j *Journal) Len() int { return j.log.Len() }
+
 // Close closes the file. If that fails, it tries to save the run in
 // another folder, and returns what happened.
 func (j *Journal) Close() *SaveError {
@@ -214,7 +222,7 @@ func (j *Journal) Close() *SaveError {
 	}
 	begun := j.Disk.Path()
 	j.Disk, j.Create, j.WriteErr = nil, nil, nil
-	j.reported = false
+	j.reported, j.closedPath = false, begun
 	if err == nil {
 		return nil
 	}

@@ -49,6 +49,17 @@ func (j *Journal) edit(change func()) {
 	j.session.refresh()
 }
 
+// NoteSaved records that the script's own file has all edits so far, so that a resumed run does not repeat them.
+func (j *Journal) NoteSaved() {
+	if j.Resumed != "" { // that recording still has them as unsaved
+		j.ensureFile()
+	}
+	j.session.History.NoteSaved()
+}
+
+// RecordDraft creates the recording's file at once, because the run has begun with edits.
+func (j *Journal) RecordDraft() { j.ensureFile() }
+
 // Edits returns how many times the user has changed a note, a chapter, a mark, the trim or the header.
 func (j *Journal) Edits() int { return j.session.History.Edits() }
 
@@ -99,8 +110,7 @@ func (j *Journal) Annotate(kind script.EntryKind, text string) error {
 	if err != nil {
 		return err
 	}
-	edit := recfile.VisitEdit(0, kind, recfile.EditedText(&e))
-	if _, err := script.ParseEntry(edit.String()); err != nil { // the log could not be read back
+	if err := recfile.CheckText(&e); err != nil { // the log could not be read back
 		return err
 	}
 

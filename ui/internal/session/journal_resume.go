@@ -37,31 +37,25 @@ func SourceOf(recording, file *script.Script, name string, protocols script.Regi
 	if file != nil && wasChangedFrom(recording, file) {
 		file = reapplyChanges(recording, file, protocols)
 	}
-	if file == nil || recording.Head.Encoding == 0 || recording.Head.Encoding > variant.EncodingVersion ||
-		!haveSameSystem(&recording.Head, &file.Head) {
+	if file == nil || recording.Head.Encoding == 0 || recording.Head.Encoding > variant.EncodingVersion {
 		return nil
 	}
 	source := *file
 	source.Head.Config.Labels, source.Head.Config.Edition = recording.Head.Config.Labels, recording.Head.Config.Edition
-	trial, err := Open(&source, protocols)
-	if err != nil {
+	if !CanContinue(recording, &source, protocols) {
 		return nil
-	}
-	trial.Begin()
-	if !trial.Journal.ReplayRecording(recording) {
-		return nil
-	}
-	if trial.NextUnrevealedMove() == nil && lacksNarrationOf(recording, &source) {
-		return nil // the user has edited it, and no step is left to come
 	}
 	return &source
 }
 
-// lacksNarrationOf reports whether a narration, a chapter or a question of source is not in a recording.
-func lacksNarrationOf(recording, source *script.Script) bool {
-	return slices.ContainsFunc(source.Entries, func(e script.Entry) bool {
-		return (isAnnotation(&e) || e.Kind == script.Ask) && !hasEntry(recording, &e)
-	})
+// CanContinue reports whether a script has the cluster of a recording, and can take its steps.
+func CanContinue(recording, source *script.Script, protocols script.Registry) bool {
+	trial, err := Open(source, protocols)
+	if err != nil || !haveSameSystem(&recording.Head, &source.Head) {
+		return false
+	}
+	trial.Begin()
+	return trial.Journal.ReplayRecording(recording)
 }
 
 // hasEntry reports whether s has an entry with the kind and the text of e.
@@ -185,4 +179,29 @@ func haveSameSystem(a, b *script.Head) bool {
 // one string.
 func isSameSetting(a, b engine.Setting) bool {
 	return a.Name == b.Name && strings.Join(a.Values, " ") == strings.Join(b.Values, " ")
+}
+
+// Resume starts this session, opened on v.Script, at the position of session old and with its modes
+// and score. It repeats the user's faults and requests. A run in simulated time runs on from there.
+func (j *Journal) Resume(v *Variant, old *Session) {
+	s := j.session
+	s.Inquiry.origin = old.Inquiry.OriginalScript() // the script before any change of configuration
+	s.Lesson.Quizzing = old.Lesson.Quizzing
+	s.Lesson.Score = old.Lesson.Score
+	s.Inquiry.Yield = old.Inquiry.Yield
+	s.Inputs.ContinuesScripts = old.Inputs.ContinuesScripts
+	j.ensureFile()
+
+	s.Begin()
+	s.Inquiry.followScriptTo(v.cursorStep)
+	s.Sim.Settings = old.Sim.Settings
+	if v.departure != nil {
+		s.repeatExperiment(v, old)
+	}
+
+	s.InSandbox = old.InSandbox
+	if old.simulationStartsAtCursor() || (old.IsTimed() && !s.IsTimed() && !s.HasStepsToReplay()) {
+		s.HandToScheduler()
+	}
+	s.refresh()
 }

@@ -174,3 +174,11 @@ func (l *Lesson) RevealCorrectAnswer() bool {
 	delete(l.WrongAnswers, q)
 	return true
 }
+
+// ForgetAnswers makes every question open again.
+func (l *Lesson) ForgetAnswers() {
+	clear(l.Answers)
+	clear(l.WrongAnswers)
+	clear(l.Skipped)
+	l.session.markViewChanged()
+}

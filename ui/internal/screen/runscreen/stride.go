@@ -29,6 +29,9 @@ func (c *clicker) beginStride(stride *pace.Stride) tea.Cmd {
 	return nil
 }
 
+// IsMoving reports whether the run plays, or is on its way to a clicker's stop.
+func (s *shared) IsMoving() bool { return s.playing || s.stride != nil }
+
 // copyText returns the text on the screen, or nil if the layout has none. It may be a caption, a note, a question or a
 // slide, none of which can be drawn once the run has moved on.
 func (c *clicker) copyText() *canvas.Canvas {

@@ -44,11 +44,12 @@ type Document struct {
 	Path    string
 	Warning string // names the line at which a UserFile stops before its end, or is ""
 
-	source       []byte      // the text that the run was opened from: the file or a draft; nil if the file is a copy of the run
-	onDisk       []byte      // the file as it was last read or written
-	restoredFrom string      // the stored draft that source comes from, or ""
-	inPlaceErr   error       // see checkInPlace
-	hasOtherRun  func() bool // reports whether the file did not have the run that was opened; may be nil
+	source      []byte      // the text that the run was opened from: the file or a draft; nil if the file is a copy of the run
+	onDisk      []byte      // the file as it was last read or written
+	storedDraft string      // the path of the one whose edits the run has, or ""
+	isCopy      bool        // the run has been saved under this name, and began as another script
+	inPlaceErr  error       // see checkInPlace
+	hasOtherRun func() bool // reports whether the file did not have the run that was opened; may be nil
 }
 
 // Open returns the document of a script, which has been loaded as run. Built-in scripts, lessons and exercises have
@@ -92,8 +93,11 @@ func (d *Document) checkInPlace() error {
 
 // Created returns the document of a copy that has just been written. A later save writes it again.
 func Created(path string, text []byte) Document {
-	return Document{Origin: UserFile, Path: path, onDisk: text}
+	return Document{Origin: UserFile, Path: path, onDisk: text, isCopy: true}
 }
+
+// IsScriptsFile reports whether the document is the user's file from which the run was opened, and with which it is resumed.
+func (d *Document) IsScriptsFile() bool { return d.Origin == UserFile && !d.isCopy }
 
 // printRun prints a script without the parts that depend on how it is opened.
 func printRun(s *script.Script) string {

@@ -13,14 +13,17 @@ import (
 	"time"
 
 	"synod/engine/script"
+	"synod/ui/internal/session/rundoc"
+	"synod/ui/internal/storage/recfile"
 	"synod/ui/internal/storage/userdata"
 )
 
 // Draft is a document with the edits of a run. It outlives that run: the next one starts from it, in this
 // process or, if it is stored, in a later one.
 type Draft struct {
-	Document Document // for a run of Script
-	IsSaved  bool     // the user has saved all of its edits
+	Document Document    // for a run of Script
+	IsSaved  bool        // the user has saved all of its edits
+	Base     *rundoc.Doc // the run without the edits; nil for a draft from FindDrafts
 
 	Stored time.Time // when a draft from FindDrafts was written
 }
@@ -40,7 +43,7 @@ func (d *Document) Draft(r Run, opened *script.Script) (*Draft, error) {
 	}
 	if edited, err := next.withChanges(r); err == nil && !edited.omitsEdits {
 		next.source = edited.text
-		return &Draft{Document: next}, nil
+		return &Draft{Document: next, Base: r.History.Saved()}, nil
 	}
 
 	// That has failed or has left an edit out, such as a note on a crash that the user added to a hand-written
@@ -51,7 +54,7 @@ func (d *Document) Draft(r Run, opened *script.Script) (*Draft, error) {
 	}
 	next.source = []byte(snapshot.Print())
 	next.inPlaceErr = cmp.Or(next.checkInPlace(), errDraftNeedsCopy)
-	return &Draft{Document: next}, nil
+	return &Draft{Document: next, Base: r.History.Saved()}, nil
 }
 
 // Script parses the draft's text, which has the user's edits, so that a new run can start from it.
@@ -79,9 +82,46 @@ func (d *Document) draftPrefix() string {
 	return digest([]byte(cmp.Or(resolved, absolute)))
 }
 
+// draftPath returns where the draft with the edits of a recording is stored. The name links the two, so that saving or discarding
+// the edits of one settles those of the other.
+func (d *Document) draftPath(recording string) string {
+	return filepath.Join(draftFolder(), d.draftPrefix()+"-"+filepath.Base(recording))
+}
+
+// AdoptDraft notes that the run has the edits of a recording, so that saving them deletes its draft.
+func (d *Document) AdoptDraft(recording string) {
+	if d.Origin == UserFile && recording != "" {
+		d.storedDraft = d.draftPath(recording)
+	}
+}
+
+// MoveDraft links the draft whose edits the run has, if there is one, to the run's new recording.
+func (d *Document) MoveDraft(recording string) {
+	if d.storedDraft == "" || recording == "" || strings.HasSuffix(d.storedDraft, filepath.Base(recording)) {
+		return
+	}
+	_ = os.Rename(d.storedDraft, d.draftPath(recording)) // a run that was killed has left none
+	d.AdoptDraft(recording)
+}
+
+// Discard deletes a stored draft, and gives up the same edits in its recording.
+func (dr *Draft) Discard() error {
+	d := &dr.Document
+	if err := d.DiscardDraft(); err != nil {
+		return err
+	}
+
+	recording := filepath.Join(userdata.Folder(), strings.TrimPrefix(filepath.Base(d.storedDraft), d.draftPrefix()+"-"))
+	log, err := os.ReadFile(recording)
+	if err != nil {
+		return nil // the user has deleted or renamed it
+	}
+	return userdata.Replace(recording, userdata.Text(recfile.WithEditsDiscarded(string(log))))
+}
+
 // Store writes the draft to disk, where FindDrafts finds it when the user opens the file again. It replaces only the
-// draft that it was restored from. Others, such as that of a second instance, have other edits and so other names.
-func (dr *Draft) Store() error {
+// draft that it was restored from. recording is the path of the log that has the same edits.
+func (dr *Draft) Store(recording string) error {
 	if err := os.MkdirAll(draftFolder(), 0o700); err != nil {
 		return err
 	}
@@ -94,11 +134,11 @@ func (dr *Draft) Store() error {
 		replaces = copyOnly
 	}
 
-	path := filepath.Join(draftFolder(), d.draftPrefix()+"-"+digest(d.source)[:16]+Extension)
+	path := d.draftPath(recording)
 	if err := userdata.Replace(path, userdata.Text(draftComment+replaces+"\n"+string(d.source))); err != nil {
 		return err
 	}
-	if path != d.restoredFrom {
+	if path != d.storedDraft {
 		_ = d.DiscardDraft() // a failure is harmless: the user is offered both
 	}
 	return nil
@@ -137,7 +177,7 @@ func (d *Document) readDraft(path string) (draft Document, ok bool) {
 
 	draft = *d
 	draft.source = text
-	draft.restoredFrom = path
+	draft.storedDraft = path
 	switch strings.TrimPrefix(string(comment), draftComment) {
 	case digest(d.onDisk):
 		// The file has not changed since the draft was stored.
@@ -149,12 +189,12 @@ func (d *Document) readDraft(path string) (draft Document, ok bool) {
 	return draft, true
 }
 
-// DiscardDraft deletes the stored draft that the document was restored from, if there is one.
+// DiscardDraft deletes the stored draft whose edits the run has, if there is one.
 func (d *Document) DiscardDraft() error {
-	if d.restoredFrom == "" {
+	if d.storedDraft == "" {
 		return nil
 	}
-	if err := os.Remove(d.restoredFrom); !os.IsNotExist(err) {
+	if err := os.Remove(d.storedDraft); !os.IsNotExist(err) {
 		return err
 	}
 	return nil

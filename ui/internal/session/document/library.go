@@ -16,6 +16,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/vocabulary"
 	"synod/presets"
+	"synod/ui/internal/storage/playlist"
 	"synod/ui/internal/storage/recfile"
 	"synod/ui/internal/storage/userdata"
 )
@@ -124,7 +125,15 @@ func Rename(path, name string) (string, error) {
 	if s, _, err := recfile.Read(renamed); err == nil && IsAutomatic(path) {
 		_ = userdata.Replace(renamed, userdata.Text(s.Print())) // with its edits applied; on failure the log is intact
 	}
-	return renamed, AddToSaved(renamed)
+	return renamed, errors.Join(AddToSaved(renamed), playlist.NoteRenamed(path, renamed))
+}
+
+// Delete deletes a saved file or a recording. A lecture that has shown it is handed out without its what-ifs.
+func Delete(path string) error {
+	if err := os.Remove(path); err != nil {
+		return err
+	}
+	return playlist.NoteRenamed(path, "")
 }
 
 // isPartOfLongRecording reports whether a recording continues another, or is full enough to be continued.

@@ -19,6 +19,7 @@ type Editor struct {
 
 	doc    *Doc
 	opened *Doc
+	saved  *Doc // see Saved
 	time   *timeline.Timeline
 	player *script.Player // has played the file
 	tours  map[View]*Tour // of doc
@@ -46,7 +47,7 @@ type Observer interface {
 
 // NewEditor returns an editor at the start of a run that a player has loaded. Nothing is revealed yet.
 func NewEditor(d *Doc, player *script.Player, observer Observer) *Editor {
-	e := &Editor{doc: d, opened: d, time: player.Timeline(), player: player, actions: map[*timeline.Point]action{}}
+	e := &Editor{doc: d, opened: d, saved: d, time: player.Timeline(), player: player, actions: map[*timeline.Point]action{}}
 	e.View, e.Observer = View{Untrimmed: true, SkipOwn: true}, observer
 	e.time.Conceal()
 

@@ -229,7 +229,7 @@ func (e *Editor) AddEntry(entry *script.Entry) {
 	e.RevealRecording()
 	visits := e.cursor.Visits()
 	e.setDoc(e.doc.AddEntry(visits[len(visits)-1].ID, entry))
-	e.log.addEntry(e.doc, e.cursor.At, entry)
+	e.log.addOwnEntry(e.doc, e.cursor.At, entry)
 	e.refreshText()
 }
 
@@ -242,7 +242,7 @@ func (e *Editor) SetMark(name string) error {
 
 	e.beginEdit(e.cursor.At)
 	e.setDoc(e.doc.SetMark(e.cursor.ID, name))
-	e.log.addEntry(e.doc, e.cursor.At, &script.Entry{Kind: script.Mark, Text: name})
+	e.log.addOwnEntry(e.doc, e.cursor.At, &script.Entry{Kind: script.Mark, Text: name})
 	e.refreshText()
 	return nil
 }
@@ -267,7 +267,13 @@ func (e *Editor) StartLog(made script.Head, promisesEnd bool, out io.Writer) {
 		head.PromiseEnd()
 	}
 
+	file := e.saved.head
+	head.Title, head.Speed, head.NoPauses = file.Title, file.Speed, file.NoPauses
+
 	e.log = newLog(e.doc, head, out)
+	if e.saved.Start() != e.doc.Start() {
+		e.log.addDraft(e.doc, e.saved)
+	}
 	for _, v := range e.doc.visits {
 		if e.IsRevealed(v) {
 			e.log.addVisit(e.doc, v)

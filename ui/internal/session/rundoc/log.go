@@ -19,16 +19,42 @@ type log struct {
 	trim    Trim        // likewise
 	rests   bool        // they say that this trim rests
 	set     Trim        // as the script or the user has last set it
+
+	savedTrim *Trim          // that of the script's own file; nil if a draft has another
+	original  map[int]*Visit // see draftChanges
 }
 
 func newLog(d *Doc, head script.Head, out io.Writer) *log {
 	l := &log{stream: stream{d.newRecorder(), script.Blank}, out: out, moveOf: map[int]int{}, head: head, set: d.trim}
-	l.head.Config.Heard = nil
+	l.head.Config.Heard, l.savedTrim = nil, new(d.trim)
 	if trim := d.Trim(); !d.IsRecording() && trim.End == 0 { // the step at which a scenario opens is no edit of the user's
 		l.head.Begin, l.trim.Begin = trim.Begin, trim.Begin
 	}
 	l.write((&script.Script{Head: l.head}).Print())
 	return l
+}
+
+// addDraft writes all that the run of a draft has changed in its file, even where it has not been revealed.
+func (l *log) addDraft(d, file *Doc) {
+	changes := d.findChanges(file)
+	l.original = changes.original
+	if changes.hasTrim {
+		l.savedTrim, l.set = nil, Trim{Begin: -1} // so that even a deletion is written
+	}
+
+	for _, v := range d.visits[:changes.lastVisit+1] {
+		l.addVisit(d, v)
+	}
+}
+
+// noteSaved records that the script's own file has all edits so far.
+func (l *log) noteSaved(d *Doc) {
+	if l == nil {
+		return
+	}
+	l.savedTrim = new(d.trim)
+	l.add(recfile.SavedEdit())
+	l.commit(d)
 }
 
 func (l *log) write(text string) {
@@ -60,6 +86,11 @@ func (l *log) addTrim(d *Doc) {
 	if rests && (isNew || !l.rests) {
 		l.add(recfile.TrimEdit(0, 0, l.NameOf(trim.Through)))
 	}
+
+	isSaved := l.savedTrim != nil && *l.savedTrim == d.trim && d.trim == d.Trim()
+	if isSaved && (isNew || l.rests) {
+		l.add(recfile.SavedTrimEdit())
+	}
 	l.trim, l.set, l.rests = trim, d.trim, rests
 }
 
@@ -69,10 +100,16 @@ func (l *log) addVisit(d *Doc, v *Visit) {
 	}
 	if _, isWritten := l.moveOf[v.ID]; isWritten {
 		l.jumpTo(v.At)
+		l.commit(d)
+		return
+	}
+
+	if original := l.original[v.ID]; original != nil {
+		l.writeChangedVisit(d, v, original)
 	} else {
 		l.writeVisit(d, v)
-		l.moveOf[v.ID], l.lastCut = l.moves, max(l.lastCut, d.cuts[v.At])
 	}
+	l.moveOf[v.ID], l.lastCut = l.moves, max(l.lastCut, d.cuts[v.At])
 	l.commit(d)
 }
 
@@ -102,6 +139,15 @@ func (l *log) addEntry(d *Doc, p *timeline.Point, e *script.Entry) {
 	l.jumpTo(p)
 	l.add(*e)
 	l.commit(d)
+}
+
+// addOwnEntry is addEntry for a line that the user has typed.
+func (l *log) addOwnEntry(d *Doc, p *timeline.Point, e *script.Entry) {
+	if l != nil && recfile.IsRemark(*e) {
+		l.jumpTo(p)
+		l.add(recfile.AddedEdit())
+	}
+	l.addEntry(d, p, e)
 }
 
 // setText records an edit of a visit's text.

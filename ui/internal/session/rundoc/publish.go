@@ -193,6 +193,7 @@ func (w *tourWriter) writeStepTo(p *timeline.Point) {
 func (w *tourWriter) writeEntry(e *script.Entry) {
 	switch {
 	case recfile.IsInput(*e): // it is written with its step
+	case recfile.IsTrace(*e) && !recfile.IsAppliedTrim(*e):
 	case e.Kind == script.Keep && !w.tour.View.Verbatim:
 	case e.Kind == script.Comment && e.Text == script.End().Text:
 	case recfile.IsTextOrGloss(*e) && w.form.Omits != nil && w.form.Omits(*e):

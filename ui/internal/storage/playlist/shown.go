@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"synod/ui/internal/storage/userdata"
 )
 
 // Source is what a playlist says about its scenes.
@@ -39,7 +41,7 @@ type shownScene struct {
 	IsShown   bool   `json:"shown,omitempty"`
 	IsRemoved bool   `json:"removed,omitempty"` // from the playlist, after it was shown
 
-	// File names in the folder of recordings. A scene may be shown several times.
+	// File names in the folder of recordings, or the paths of renamed ones. A scene has several if its settings were changed.
 	Recordings []string `json:"recordings,omitempty"`
 	WhatIfs    []string `json:"whatIfs,omitempty"` // those of Recordings that have one
 }
@@ -113,6 +115,28 @@ func (s *Shown) Add(index int, recording string, hasWhatIf bool) {
 	}
 }
 
+// Remove forgets a recording of the scene at an index, because a later one has all of its run.
+func (s *Shown) Remove(index int, recording string) {
+	scene := s.listScenes()[index]
+	s.setMember(&scene.Recordings, filepath.Base(recording), false)
+	s.setMember(&scene.WhatIfs, filepath.Base(recording), false)
+}
+
+// LastRecordingOf returns the path of the latest automatic recording of the scene at an index, or "".
+func (s *Shown) LastRecordingOf(index int) string {
+	scenes := s.listScenes()
+	if index >= len(scenes) {
+		return ""
+	}
+
+	for _, name := range slices.Backward(scenes[index].Recordings) {
+		if !filepath.IsAbs(name) {
+			return filepath.Join(userdata.Folder(), name)
+		}
+	}
+	return ""
+}
+
 // setMember adds a name to a list, or removes it.
 func (s *Shown) setMember(names *[]string, name string, isMember bool) {
 	switch i := slices.Index(*names, name); {
@@ -154,11 +178,12 @@ func (s *Shown) HasWhatIf() bool {
 	return slices.ContainsFunc(s.state.Scenes, func(scene *shownScene) bool { return len(scene.WhatIfs) > 0 })
 }
 
-// listHandOut returns the playlist of the scenes that were shown. A recording takes the place of each scene with a what-if.
+// listHandOut returns the playlist of the scenes that were shown. A recording takes the place of each scene with a what-if,
+// unless the class has also seen a run of that scene without one.
 func (s *Shown) listHandOut() Source {
 	list := Source{Title: s.state.Title}
 	for _, scene := range s.state.Scenes {
-		if scene.IsShown && len(scene.WhatIfs) == 0 {
+		if scene.IsShown && (len(scene.WhatIfs) == 0 || len(scene.WhatIfs) < len(scene.Recordings)) {
 			list.Entries = append(list.Entries, scene.Entry)
 		}
 		for _, recording := range scene.WhatIfs {

@@ -3,6 +3,7 @@ package playlist
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"iter"
 	"os"
 	"path/filepath"
@@ -102,6 +103,46 @@ func FindShown(recording string) *Shown {
 		}
 	}
 	return nil
+}
+
+// NoteRenamed makes every lecture that names a recording or a file name its new path instead. An empty path means that the
+// recording has been deleted.
+func NoteRenamed(old, path string) (err error) {
+	for s, changed := range SavedLectures() {
+		if s.rename(old, path) {
+			// The time of the file tells which lecture was given last.
+			err = errors.Join(err, s.write(), os.Chtimes(s.path, time.Time{}, changed))
+		}
+	}
+	return err
+}
+
+// rename replaces a path in the lecture, and reports whether it had that.
+func (s *Shown) rename(old, path string) (isChanged bool) {
+	replace := func(names []string) (renamed []string) {
+		for _, name := range names {
+			if name == old || filepath.Join(userdata.Folder(), name) == old {
+				name, isChanged = path, true
+			}
+			if name != "" {
+				renamed = append(renamed, name)
+			}
+		}
+		return renamed
+	}
+
+	for _, scene := range s.state.Scenes {
+		scene.Recordings, scene.WhatIfs = replace(scene.Recordings), replace(scene.WhatIfs)
+
+		options, isOfFile := strings.CutPrefix(scene.Entry, old)
+		if isOfFile && path != "" && (options == "" || options[0] == '@' || strings.HasPrefix(options, " --")) {
+			scene.Entry, isChanged = path+options, true
+		}
+	}
+	if s.state.Position.Recording == old {
+		s.state.Position.Recording = ""
+	}
+	return isChanged
 }
 
 // StripState returns a playlist without the state of its lecture. That line repeats every entry, so it must not count

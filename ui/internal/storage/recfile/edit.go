@@ -37,6 +37,7 @@ var (
 	// as "Edit 2: moved the crash earlier" or "Edit title before Monday".
 	anyEdit = regexp.MustCompile(strings.Join([]string{
 		`^edit\s+(?:title|(?:speed|pauses)\s+\S+$|(?:[a-z]+|move\s+)\d+\s+(?:note|chapter|question))(?:\s|$)`, // the recorder's words, with any value
+		`^edit (?:added|saved|saved trim|discarded)$`,
 		`(?i:^edit\W+(?:trim\s+\d|speed\s+[\d.+-]\S*$|pauses\s+(?:true|false)$))`,
 		`(?i:^edit\W+(?:[a-z]*\d+\s+)?(?:title|note|chapter|question)s?\s*["'“„\x60])`,
 		`^edit\s+(?:[a-z]+|move\s+)\d+\s+(?:\S+\s+)?(?:-\d+\s+)?"`,                 // the kind of text is misspelt or missing
@@ -50,6 +51,14 @@ var textWords = map[script.EntryKind]string{script.Narrate: "note", script.Chapt
 // VisitEdit returns the edit that sets a kind of text after so many moves. An empty text deletes it.
 func VisitEdit(moves int, kind script.EntryKind, text string) script.Entry {
 	return formatTextEdit(fmt.Sprint("move ", moves), kind, text)
+}
+
+// CheckText returns an error if the edit that sets a text would be too long for a line of a log, however many moves precede it.
+func CheckText(e *script.Entry) error {
+	const mostMoves = 999_999_999
+	edit := VisitEdit(mostMoves, e.Kind, EditedText(e))
+	_, err := script.ParseEntry(edit.String())
+	return err
 }
 
 func formatTextEdit(target string, kind script.EntryKind, text string) script.Entry {
@@ -144,12 +153,27 @@ func ApplyEdits(s *script.Script) (warnings []string) {
 	if p := o.trimmed; p != nil && IsTrimmed(&s.Head) && !(p.leadsTo(o.current().at.firstTip()) && p.leadsTo(o.branchEnd())) {
 		o.add(script.Entry{Kind: script.Back, Text: p.id(), Comment: toTrimComment})
 	}
+	if s.FromLink { // nobody resumes it
+		o.settleEdits(isUnsaved)
+	}
 	s.Entries = o.entries()
 	return warnings
 }
 
 // applyEdit applies the edit in a comment to the outline, or to its header h.
 func (o *outline) applyEdit(h *script.Head, comment string) error {
+	switch comment {
+	case addedEdit:
+		o.add(newTrace(addedEdit, ""))
+		return nil
+	case savedEdit, discardedEdit:
+		o.settleEdits(isUnsaved)
+		return nil
+	case savedTrimEdit:
+		o.settleEdits(IsAppliedTrim)
+		return nil
+	}
+
 	if trimEdit.MatchString(comment) {
 		return o.applyTrimEdit(h, comment)
 	}
@@ -169,7 +193,11 @@ func (o *outline) applyEdit(h *script.Head, comment string) error {
 		return o.visits[moves].applyTextEdit(m[2], m[3])
 	}
 	if m := headerEdit.FindStringSubmatch(comment); m != nil {
-		return applyHeaderEdit(h, m[1], m[2])
+		err := applyHeaderEdit(h, m[1], m[2])
+		if err == nil {
+			o.visits[0].entries = append(o.visits[0].entries, newTrace(comment, ""))
+		}
+		return err
 	}
 	return errors.New(`it is damaged; expected a line such as # edit move 4 note "text", # edit title "text" or # edit trim 3 9`)
 }
@@ -187,7 +215,7 @@ func (o *outline) applyTrimEdit(h *script.Head, comment string) error {
 		o.trimmed = o.current().at.firstTip().ancestorAt(max(begin, end))
 	}
 
-	o.add(script.Entry{Kind: script.Blank, Text: TrimEdit(begin, end, o.trimmed.id()).Text})
+	o.add(newTrace(TrimEdit(begin, end, o.trimmed.id()).Text, ""))
 	return nil
 }
 
@@ -255,18 +283,12 @@ func (v *visit) applyTextEdit(word, quoted string) error {
 		}
 		MarkAddedParagraphs(&e, replaced)
 	}
-	v.entries = ReplaceText(v.entries, e, func(e script.Entry) *script.Entry { return &e })
 
-	v.entries = slices.DeleteFunc(v.entries, func(old script.Entry) bool { return IsDeletion(old, e.Kind) })
-	if e.Text == "" {
-		v.entries = append(v.entries, script.Entry{Kind: script.Blank, Text: word})
+	if _, hasTrace := FindReplacedText(v.entries, e.Kind); !hasTrace {
+		v.entries = append(v.entries, newTrace(word, JoinText(v.entries, e.Kind)))
 	}
+	v.entries = ReplaceText(v.entries, e, func(e script.Entry) *script.Entry { return &e })
 	return nil
-}
-
-// IsDeletion reports whether e is the blank line that ApplyEdits leaves where an edit has deleted a kind of text.
-func IsDeletion(e script.Entry, kind script.EntryKind) bool {
-	return e.Kind == script.Blank && e.Text == textWords[kind]
 }
 
 // IsAppliedTrim reports whether e is the blank line that ApplyEdits leaves in place of an edit of the trim.

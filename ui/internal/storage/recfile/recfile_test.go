@@ -25,14 +25,16 @@ func resolveText(t *testing.T, body string) *script.Script {
 }
 
 func bodyOf(s *script.Script) string {
-	_, body, _ := strings.Cut(s.Print(), "---\n")
+	bare := *s
+	bare.Entries = slices.DeleteFunc(slices.Clone(s.Entries), func(e script.Entry) bool { return IsTrace(e) && !IsAppliedTrim(e) })
+	_, body, _ := strings.Cut(bare.Print(), "---\n")
 	return body
 }
 
 func TestEditsApplyWhereTheyPoint(t *testing.T) {
 	for body, want := range map[string]string{
 		crashA1 + crashA2 + "# edit a1 note \"x\"\n# edit a1 chapter \"T\"\n":  crashA1 + "== T\n> x\n" + crashA2,
-		crashA1 + "> old\n" + crashA2 + "# edit a1 note \"\"\n":                crashA1 + "\n" + crashA2, // see IsDeletion
+		crashA1 + "> old\n" + crashA2 + "# edit a1 note \"\"\n":                crashA1 + crashA2,
 		crashA1 + "back 1\n" + crashA2 + "back a1\n# edit b1 note \"a\\nb\"\n": crashA1 + "back 1\n" + crashA2 + "> a\n>\n> b\nback a1\n",
 		crashA1 + "# edit a9 note \"nowhere\"\n":                               crashA1 + "# edit a9 note \"nowhere\"\n",
 		crashA1 + "# edit a1 note \"\\x1b[2J\"\n":                              crashA1 + "# edit a1 note \"\\x1b[2J\"\n",

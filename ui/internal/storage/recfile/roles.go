@@ -63,3 +63,8 @@ func IsEndMarker(e *script.Entry) bool {
 
 // isStep reports whether an event has led from a point's parent to the point.
 func isStep(ev script.Event) bool { return ev.Entry.Kind == script.Choose && ev.Err == nil }
+
+// IsRemark reports whether e is a mark, a speaker's note or an assertion. The user can add those beside the texts.
+func IsRemark(e script.Entry) bool {
+	return e.Kind == script.Mark || e.Kind == script.Note || e.Kind == script.Expect
+}

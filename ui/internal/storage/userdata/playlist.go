@@ -28,8 +28,12 @@ func KeepList(name string) error {
 	return Replace(playlistFile(), Text(name+"\n"))
 }
 
-// KeptList returns the name saved by KeepList, or "".
-func KeptList() string {
+// KeptList returns the name that the latest Action has saved for a recording, or else the one saved by KeepList, or "".
+func KeptList(recording string) string {
+	if a := readAction(); a.isIn(recording) && a.Source != "" {
+		return a.Source
+	}
+
 	text, _ := os.ReadFile(playlistFile()) // without the file there is no playlist
 	return strings.TrimSuffix(string(text), "\n")
 }

@@ -27,6 +27,7 @@ type Recording struct {
 	Path  string
 	Name  string // the sanitized name of the scenario or file
 	Begun time.Time
+	Used  time.Time // Begun, or the time of the latest Action if ListByUse has put it first
 }
 
 // Folder returns the recordings directory, which may not exist.
@@ -44,8 +45,8 @@ func Create(name string) (*os.File, error) {
 		return nil, fmt.Errorf("cannot save the recording: %w", err)
 	}
 	now := time.Now().Truncate(time.Millisecond)
-	if last, err := Last(); err == nil && !now.After(last.Begun) {
-		now = last.Begun.Add(time.Millisecond)
+	if last, err := Last(); err == nil && !now.After(last.Used) {
+		now = last.Used.Add(time.Millisecond)
 	}
 	for ; ; now = now.Add(time.Millisecond) {
 		f, err := os.OpenFile(recordingPath(now, name), os.O_WRONLY|os.O_CREATE|os.O_EXCL|os.O_APPEND, 0o600)
@@ -102,12 +103,12 @@ func parseRecordingName(file string) (Recording, bool) {
 		return Recording{}, false
 	}
 	name := strings.TrimSuffix(file[len(timeLayout)+1:], recordingExt)
-	return Recording{filepath.Join(Folder(), file), name, begun}, true
+	return Recording{filepath.Join(Folder(), file), name, begun, begun}, true
 }
 
-// Last returns the newest recording, or ErrNone.
+// Last returns the recording in which the user has acted last, or ErrNone.
 func Last() (Recording, error) {
-	all, err := List()
+	all, err := ListByUse()
 	if err == nil && len(all) == 0 {
 		err = ErrNone
 	}

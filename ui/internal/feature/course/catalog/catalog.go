@@ -47,6 +47,13 @@ type Scene struct {
 
 	Demonstration *playbook.Demonstration // what Script plays out, or nil
 	Address       string                  // in a lecture under Present, the name that reopens the lecture at this scene
+	LastRun       *SceneRun               // the one that goes on if the scene is entered again, or nil
+}
+
+// SceneRun is the recording of a scene that has been left.
+type SceneRun struct {
+	Path string // "" if it has no file
+	Text string
 }
 
 // Beside names the second run of a comparison. It mirrors tui.Beside.

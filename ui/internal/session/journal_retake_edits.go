@@ -1,0 +1,197 @@
+package session
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"synod/engine/script"
+	"synod/ui/internal/session/rundoc"
+	"synod/ui/internal/storage/recfile"
+)
+
+// A resumed run has three versions of each edited text: the script's at the time, the user's, and the script's now. The first two
+// are in the log. If the script had "Teh start" and the user has added "Look.", then "The start" becomes "The start", "Look.".
+
+const (
+	msgOtherSteps    = "The script has changed, so the steps of your last run no longer fit it. They are kept as a branch."
+	msgOtherText     = "The file and your unsaved edit have both changed the text at step %d. Both are kept."
+	msgOtherQuestion = "The file has another question at step %d now. Yours is still in the last recording."
+)
+
+// The first encodings whose logs mark all of the user's texts, and all else that the script lacks. Before the second, a run that
+// was started over had the earlier notes as its script's.
+const (
+	firstEncodingWithEdits   = 11
+	firstEncodingWithRemarks = 12
+)
+
+// editRetaker repeats the edits of a recording, while a retaker repeats its moves.
+type editRetaker struct {
+	session   *Session
+	recording *script.Script
+	conflict  string // describes the first edit whose text the script has changed too
+
+	marksText  bool // each text of the user's is an edit
+	isReworded bool // the recording followed another edition of a built-in scenario
+
+	visit []script.Entry           // the recording's entries from the last move up to the next
+	texts map[script.EntryKind]int // counts those that have been passed
+}
+
+func newEditRetaker(s *Session, recording *script.Script) *editRetaker {
+	encoding := recording.Head.Encoding
+	marksText := encoding >= firstEncodingWithRemarks || (encoding >= firstEncodingWithEdits && recording.Head.From == "")
+	return &editRetaker{
+		session:    s,
+		recording:  recording,
+		marksText:  marksText && !recordsVariant(recording), // the script of a variant has the notes so far
+		isReworded: recfile.IsOfOtherEdition(recording),
+	}
+}
+
+// retakeEntry repeats entry i of the recording if it is the user's. At a move, it repeats the edits of that visit's texts.
+func (r *editRetaker) retakeEntry(i int) {
+	s, entries := r.session, r.recording.Entries
+	e := &entries[i]
+	if i == 0 || e.Moves() {
+		r.beginVisit(entries[i:])
+	}
+
+	isOwnPoint := s.History.Opened().FirstVisit(s.Timeline.Cursor()) == nil
+	_, isEdited := recfile.FindReplacedText(r.visit, e.Kind)
+	switch {
+	case recfile.IsRemark(*e):
+		isUnmarked := e.Kind == script.Mark && r.recording.Head.Encoding < firstEncodingWithRemarks
+		if recfile.IsAdded(entries, i) || isOwnPoint || isUnmarked {
+			r.addRemark(*e)
+		}
+	case !recfile.IsText(*e) || isEdited:
+	case isOwnPoint && e.Kind == script.Ask:
+		_ = s.Journal.Annotate(e.Kind, recfile.EditedText(e)) // it comes from a file
+	case isOwnPoint && r.marksText, !r.marksText && isAnnotation(e) && !r.isScriptText(e):
+		s.addRemark(*e)
+	}
+}
+
+// beginVisit repeats the edits of the visit with which some entries begin.
+func (r *editRetaker) beginVisit(entries []script.Entry) {
+	r.visit, r.texts = entries, map[script.EntryKind]int{}
+	if n := slices.IndexFunc(entries[1:], func(e script.Entry) bool { return e.Moves() }); n >= 0 {
+		r.visit = entries[:n+1]
+	}
+
+	for _, kind := range []script.EntryKind{script.Chapter, script.Narrate, script.Ask} {
+		if replaced, isEdited := recfile.FindReplacedText(r.visit, kind); isEdited {
+			r.retakeEdit(kind, replaced, recfile.JoinText(r.visit, kind))
+		}
+	}
+}
+
+// retakeEdit changes the text at the cursor as the user has changed the one that it has replaced.
+func (r *editRetaker) retakeEdit(kind script.EntryKind, replaced, edited string) {
+	j := r.session.Journal
+	current := j.Annotation(kind)
+	if current == edited {
+		return
+	}
+
+	merged, isConflict := edited, false
+	isOwnPoint := r.session.History.Opened().FirstVisit(r.session.Timeline.Cursor()) == nil
+	if current != replaced && !isOwnPoint {
+		merged, isConflict = mergeTexts(kind, replaced, edited, current)
+	}
+	if merged != current && j.Annotate(kind, merged) != nil { // together they are too long
+		isConflict = true
+	}
+
+	if isConflict && r.conflict == "" {
+		format := msgOtherText
+		if kind == script.Ask {
+			format = msgOtherQuestion
+		}
+		r.conflict = fmt.Sprintf(format, r.session.Timeline.Cursor().Step)
+	}
+}
+
+// mergeTexts returns the current text without the paragraphs that an edit has deleted, and with those that it has added. It
+// reports whether both have replaced the same one. A step has one question, so the current one wins.
+func mergeTexts(kind script.EntryKind, replaced, edited, current string) (merged string, isConflict bool) {
+	switch {
+	case kind == script.Ask && current == "" && edited != replaced:
+		return edited, false
+	case kind == script.Ask:
+		return current, edited != replaced
+	}
+
+	separator := "\n"
+	if kind == script.Chapter {
+		separator = " · "
+	}
+	split := func(text string) []string { return without(strings.Split(text, separator), []string{""}) }
+	old, own, now := split(replaced), split(edited), split(current)
+
+	deleted, added := without(old, own), without(without(own, old), now)
+	isConflict = len(without(deleted, now)) > 0 && len(without(without(now, old), own)) > 0
+	return strings.Join(append(without(now, deleted), added...), separator), isConflict
+}
+
+// without returns the paragraphs that are not among the others.
+func without(paragraphs, others []string) []string {
+	return slices.DeleteFunc(slices.Clone(paragraphs), func(p string) bool { return slices.Contains(others, p) })
+}
+
+// addRemark adds a mark, a speaker's note or an assertion, unless the cursor has it.
+func (r *editRetaker) addRemark(e script.Entry) {
+	s := r.session
+	isSame := func(ev script.Event) bool { return ev.Entry.Kind == e.Kind && ev.Entry.Text == e.Text }
+	hasIt := func(v *rundoc.Visit) bool { return slices.ContainsFunc(s.History.Doc().Visits()[v.ID].After, isSame) }
+	switch {
+	case slices.ContainsFunc(s.History.Cursor().Visits(), hasIt):
+	case e.Kind != script.Mark:
+		s.addRemark(e)
+	case s.Timeline.Find(e.Text) != s.Timeline.Cursor():
+		s.cmdMark(e.Text)
+	}
+}
+
+// isScriptText reports whether a note or a chapter title comes from the script, in a recording that does not mark the user's.
+// If the script has been reworded, the first ones at a point stand for those that it has there now.
+func (r *editRetaker) isScriptText(e *script.Entry) bool {
+	s := r.session
+	r.texts[e.Kind]++
+	if hasEntry(s.Script, e) {
+		return true
+	}
+	if !r.isReworded || !s.IsScripted(s.Timeline.Cursor()) {
+		return false
+	}
+
+	current := slices.DeleteFunc(slices.Clone(s.Lesson.notesAtCursor()), func(note *script.Entry) bool { return note.Kind != e.Kind })
+	return len(e.Claims) > 0 || r.texts[e.Kind] <= len(current)
+}
+
+// retakeHeader repeats the edits of the title, the speed, the pauses and the trim. names has the recording's points.
+func (r *editRetaker) retakeHeader(names *script.Names) {
+	s := r.session
+	_ = s.Journal.EditHeader(recfile.WithUnsavedHeaderEdits(s.Journal.Header(), r.recording)) // it comes from a file
+
+	start, doc := s.Timeline.Start(), s.History.Doc()
+	trim, old := s.History.Opened().TrimEvenIfResting(), doc.TrimEvenIfResting()
+	if recfile.HasUnsavedTrim(r.recording) {
+		trim = rundoc.Open(r.recording, start.State()).TrimEvenIfResting()
+		if trim.Through != nil {
+			trim.Through = recfile.PointLike(start, trim.Through)
+		}
+
+		if trim.Through == nil { // it is deleted, or its branch is removed
+			trim = rundoc.Trim{}
+		} else {
+			trim = rundoc.NewTrim(trim.Begin, trim.End, doc.LineThrough(trim.Through))
+			old = old.Within(names.Has) // a recording has only as much of it as it has reached
+		}
+	}
+	if trim != old {
+		s.Journal.ReplaceTrim(trim)
+	}
+}
