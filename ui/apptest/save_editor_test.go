@@ -120,7 +120,7 @@ func TestReplayListDescribesRecordings(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := start(t, 100, 30, Options{})
 		p.m.app.ShowRecordings()
-		p.press("down").waitFor("steps · A2 crashed · fig chosen · 2 branches").expect("Your lessons", "A3")
+		p.press("down").waitFor("steps · A2 crashed · fig chosen · 2 endings").expect("Your lessons", "A3")
 		if n := strings.Count(p.screenText(), "L26-"); n != 1 {
 			t.Errorf("the list has %d parts of the lesson, want 1", n)
 		}

@@ -30,7 +30,7 @@ func savedItems() (items []item) {
 		if info, err := os.Stat(path); err == nil {
 			name := narrate.Clean(strings.TrimSuffix(filepath.Base(path), document.Extension))
 			it := recordingItem(userdata.Recording{Path: path, Name: name, Begun: info.ModTime()}, true)
-			it.group = "Your files"
+			it.group = filesGroup
 			items = append(items, it)
 		}
 	}
@@ -87,10 +87,10 @@ func (s *Screen) confirmDelete() tea.Cmd {
 	}
 	name := narrate.Clean(filepath.Base(r.Path))
 	remove := func() tea.Cmd {
-		if err := os.Remove(r.Path); err != nil {
+		if err := document.Delete(r.Path); err != nil {
 			return showError(s.host, err)
 		}
-		s.reload("")
+		s.removeRow(r)
 		return s.host.Notify("Deleted " + name + ".")
 	}
 	w, h := s.host.Size()
@@ -100,10 +100,25 @@ func (s *Screen) confirmDelete() tea.Cmd {
 	}})
 }
 
+// removeRow removes the row of a deleted file. That may bring back the recordings that a saved file has had, or an earlier one.
+func (s *Screen) removeRow(r *recording) {
+	i := slices.IndexFunc(s.all, func(it item) bool { return it.recording == r })
+	if !s.config.Recordings || s.all[i].group != runsGroup {
+		s.reload("")
+		return
+	}
+
+	row := s.selected
+	s.all = slices.Delete(s.all, i, i+1)
+	s.reading.runsEnd--
+	s.setFilter(s.filter)
+	s.selectItem(row)
+}
+
 // reload lists the items again, and selects the file at path or else stays at the same row.
 func (s *Screen) reload(path string) {
 	row := s.selected
-	s.all = listItems(s.config)
+	s.loadItems()
 	s.setFilter(s.filter)
 
 	if i := slices.IndexFunc(s.items, func(it item) bool { return it.recording != nil && it.recording.Path == path }); i >= 0 {

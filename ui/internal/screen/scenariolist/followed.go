@@ -3,6 +3,7 @@ package scenariolist
 import (
 	"os"
 	"slices"
+	"sync"
 
 	"synod/engine/script"
 	"synod/engine/timeline"
@@ -15,25 +16,35 @@ import (
 // maxFollowedSize is the size in bytes above which a recording is taken to be more than a built-in scenario.
 const maxFollowedSize = 128 << 10
 
-// builtInScripts remembers the script, or nil, for each name, because a guided scenario has to be played to get its own.
-type builtInScripts map[string]*script.Script
+// builtInScenario is a built-in or guided scenario. The zero value is none.
+type builtInScenario struct {
+	script *script.Script
+	start  func() *timeline.Point // see playToEnd
+}
 
-// find returns the script of a built-in or guided scenario, or nil.
-func (known builtInScripts) find(name string) *script.Script {
-	if preset, ok := presets.Find(name); ok {
-		return preset.Script
+// builtInScenarios remembers the scenario of each name, so that it is played only once.
+type builtInScenarios map[string]builtInScenario
+
+// find returns the scenario with a name.
+func (known builtInScenarios) find(name string) builtInScenario {
+	if scenario, ok := known[name]; ok {
+		return scenario
 	}
-	if _, ok := known[name]; !ok {
+
+	preset, isPreset := presets.Find(name)
+	s := preset.Script
+	if !isPreset {
 		guided, _ := catalog.FindScene(name, presets.Protocols())
-		known[name] = guided.Script
+		s = guided.Script
 	}
+	known[name] = builtInScenario{s, sync.OnceValue(func() *timeline.Point { return playToEnd(s) })}
 	return known[name]
 }
 
 // onlyFollowsScenario reports whether a recording has nothing but steps and text of a built-in or guided scenario.
-func onlyFollowsScenario(r userdata.Recording, known builtInScripts) bool {
+func onlyFollowsScenario(r userdata.Recording, known builtInScenarios) bool {
 	scenario := known.find(r.Name)
-	if info, err := os.Stat(r.Path); scenario == nil || err != nil || info.Size() > maxFollowedSize {
+	if info, err := os.Stat(r.Path); scenario.script == nil || err != nil || info.Size() > maxFollowedSize {
 		return false
 	}
 
@@ -44,14 +55,14 @@ func onlyFollowsScenario(r userdata.Recording, known builtInScripts) bool {
 	}
 	opening := recorded.Head.Begin // where the scenario or its playlist opens the run; the user's trim is an edit
 	recorded, _, err = recfile.Resolve(recorded)
-	if err != nil || recorded.Head.Begin != opening || hasAdditions(recorded, scenario) {
+	if err != nil || recorded.Head.Begin != opening || hasAdditions(recorded, scenario.script) {
 		return false
 	}
 	if _, isPreset := presets.Find(r.Name); isPreset && recorded.Head.From == "" { // its settings have been changed
 		return false
 	}
 
-	recordedStart, scenarioStart := playToEnd(recorded), playToEnd(scenario)
+	recordedStart, scenarioStart := playToEnd(recorded), scenario.start()
 	return recordedStart != nil && scenarioStart != nil && isSubtree(recordedStart, scenarioStart)
 }
 

@@ -3,7 +3,6 @@ package scenariolist
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 	"sync"
@@ -21,7 +20,7 @@ import (
 	"synod/ui/internal/widget"
 )
 
-// maxRecordings is how many recent recordings are listed beside the scenarios.
+// maxRecordings is how many recent recordings are listed beside the scenarios. A search covers all.
 const maxRecordings = 5
 
 // The topics besides those of the built-in scenarios.
@@ -51,24 +50,18 @@ const (
 	lengthParagraph
 )
 
-// listItems returns everything that the list can open: the scenarios and lessons, or the scenes offered in their
-// place, and then the user's files and latest recordings. The Replay list has only the files and all recordings.
-func listItems(config Config) (items []item) {
+// listBuiltInItems returns the scenarios and lessons, or the scenes offered in their place. The Replay list has none.
+func listBuiltInItems(config Config) []item {
 	if config.Recordings {
-		return ownItems(math.MaxInt, true)
+		return nil
 	}
 
 	protocols := presets.Protocols()
 	lessons := lessonItems(protocols)
-	if config.Offer == nil {
-		items = append(presetItems(protocols), lessons...)
-	} else {
-		items = offeredItems(config.Offer, lessons, protocols)
+	if config.Offer != nil {
+		return offeredItems(config.Offer, lessons, protocols)
 	}
-	if !config.NoRecord {
-		items = append(items, ownItems(maxRecordings, false)...)
-	}
-	return items
+	return append(presetItems(protocols), lessons...)
 }
 
 // lessonItems returns the lessons of the course by track, with the user's progress. Some lessons are followed by

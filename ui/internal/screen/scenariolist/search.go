@@ -33,7 +33,7 @@ func (s *Screen) PromptSearch() tea.Cmd {
 func (s *Screen) setFilter(filter string) {
 	s.filter = strings.TrimSpace(filter)
 	s.items = s.all
-	s.selected = 0
+	s.selectItem(0)
 	s.definitions = nil
 	if s.filter == "" {
 		return
@@ -47,17 +47,19 @@ func (s *Screen) setFilter(filter string) {
 	}
 
 	var closeMatches, looseMatches []item
-	unindexed := s.all
+	candidates := [][]item{s.all, s.reading.older}
 	if s.hasCatalog() {
 		closeMatches, looseMatches = s.searchCatalog()
-		unindexed = slices.DeleteFunc(slices.Clone(s.all), func(it item) bool { return it.isIndexed })
-		unindexed = append(unindexed, freePlayItem())
+		candidates = append(candidates, []item{freePlayItem()})
 	}
 
 	var unindexedMatches []item
-	for _, it := range unindexed {
-		if textsearch.ContainsAll(it.searchableText(), textsearch.Fields(filter)) {
-			unindexedMatches = append(unindexedMatches, it)
+	words := textsearch.Fields(filter)
+	for _, items := range candidates {
+		for _, it := range items {
+			if !(it.isIndexed && s.hasCatalog()) && it.matches(words) {
+				unindexedMatches = append(unindexedMatches, it)
+			}
 		}
 	}
 
@@ -116,10 +118,11 @@ func challengeItem(e catalog.Entry) item {
 	}
 }
 
-func (it *item) searchableText() string {
-	text := it.group + " " + it.name + " " + it.title
+// matches reports whether an item's row or the text of its recording has each of some words, which are in lower case.
+func (it *item) matches(words []string) bool {
+	row, text := strings.ToLower(it.group+" "+it.name+" "+it.title), ""
 	if r := it.recording; r != nil && r.summary != nil {
-		text += " " + r.summary.title + " " + r.summary.headline + r.summary.text
+		text = r.summary.text
 	}
-	return text
+	return !slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(row, word) && !strings.Contains(text, word) })
 }
