@@ -94,6 +94,7 @@ type runContent struct {
 	endings   []stepPath
 	faults    map[stepPath][]string // the author's commands at each point
 	trim      pathTrim
+	doc       *rundoc.Doc
 }
 
 func readRunContent(file string) (*runContent, error) {
@@ -119,6 +120,7 @@ func contentOf(d *rundoc.Doc) *runContent {
 		notes:    map[string]stepPath{},
 		cutNotes: map[string]stepPath{},
 		faults:   map[stepPath][]string{},
+		doc:      d,
 	}
 	for _, v := range d.Visits() {
 		if d.IsCut(v.At) {

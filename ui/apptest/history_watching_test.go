@@ -12,6 +12,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"synod/ui/internal/session/rundoc"
 	"synod/ui/internal/storage/link"
 )
 
@@ -185,8 +186,12 @@ func (h *historyTrial) checkLink(file string, c *runContent) *runContent {
 		return nil
 	}
 
+	isReplayed := map[stepPath]bool{}
+	for _, stop := range c.doc.Tour(rundoc.View{Untrimmed: true, SkipFalseStarts: true}).Stops {
+		isReplayed[pathOf(stop.At)] = true
+	}
 	want := slices.DeleteFunc(slices.Sorted(maps.Keys(c.steps)), func(p stepPath) bool {
-		return !c.trim.shows(p) && !p.leadsTo(c.trim.through)
+		return !isReplayed[p] || (!c.trim.shows(p) && !p.leadsTo(c.trim.through))
 	})
 	h.judge(lawLink, describeIfOther("the link", slices.Sorted(maps.Keys(linked.steps)), "the file", want))
 	h.judge(lawLink, describeIfOther("the link's cut steps", slices.Sorted(maps.Keys(linked.cut)), "none", nil))

@@ -178,7 +178,7 @@ func (a *app) encodeRunInURL(r *runview.Run) (url, omitted string, err error) {
 	begin, end := r.Journal.Trim()
 	isTrimmed := begin != 0 || end != 0
 	if !isTrimmed {
-		address = withOpeningPoint(address, clip.Kept(played), r.Timeline.Cursor())
+		address = withOpeningPoint(address, clip.Linked(played), r.Timeline.Cursor())
 	}
 	return a.options.Site + "#" + address, omitted, nil
 }

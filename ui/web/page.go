@@ -135,7 +135,9 @@ func (p *Page) Open(name string, content []byte) bool {
 			return err
 		}
 
-		if len(warnings) > 0 { // the status has room for one
+		if s.CutOff() {
+			m.Tell(name + " is incomplete: its end is missing. This is the run up to there.")
+		} else if len(warnings) > 0 { // the status has room for one
 			m.Tell(warnings[0])
 		}
 		return nil

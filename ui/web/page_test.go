@@ -188,3 +188,24 @@ func TestResumeReadsTracesOfEarlierReleases(t *testing.T) {
 		}
 	}
 }
+
+func TestOpenedFileThatIsNoWholeRunSaysSo(t *testing.T) {
+	const cutOff = "# the last line of a complete recording is a comment that marks its end\nsynod: 1\nprotocol: paxos\nencoding: 9\n---\ncall P1 propose pear\n"
+	for file, want := range map[string]string{cutOff: "is incomplete", "<!doctype html>\n<title>A run</title>\n": "not a run file"} {
+		screen := fakePage{make([][]cell, 32)}
+		page, err := NewPage(tui.Options{NoRecord: true, Shell: &tui.Shell{}}, screen.draw)
+		if err != nil {
+			t.Fatal(err)
+		}
+		page.Send(tea.WindowSizeMsg{Width: 110, Height: 32})
+		page.Open("run", []byte(file))
+
+		var text strings.Builder
+		for _, c := range slices.Concat(screen.rows...) {
+			text.WriteString(c.text)
+		}
+		if !strings.Contains(text.String(), want) {
+			t.Errorf("got %q, want %q", text.String(), want)
+		}
+	}
+}

@@ -25,6 +25,10 @@ func (l *Lesson) MoveToPresenter(ids []int, end string) error {
 	s.goToVisit(shown[0].ID)
 	if last := s.Timeline.Find(end); last != nil && s.Timeline.Cursor().LeadsTo(last) {
 		s.History.SelectLineThrough(last)
+		if step := s.Timeline.Cursor().Step; s.History.LineEnd() != last { // the feed goes on with a what-if that the presenter has left
+			s.History.SelectLine(last)
+			s.History.Seek(step)
+		}
 	}
 	s.History.ShowTextOf(shown)
 	s.refresh()

@@ -10,6 +10,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 
@@ -62,8 +63,13 @@ func Parse(name string, src []byte) (s *script.Script, truncated bool, err error
 		}
 	}
 	s, err = script.Parse(name, src)
+	if err != nil && webPageStart.Match(src) {
+		err = &script.Error{File: name, Problem: "this is a web page, not a run file; open it in a browser, or open the .synod file that it was exported from"}
+	}
 	return s, false, err
 }
+
+var webPageStart = regexp.MustCompile(`(?i)^\s*<(?:!doctype )?html`)
 
 // Resolve returns s with the entries of the files that it continues, which it reads from the folder of s.File, with its
 // edition chosen, upgraded, and with its edits applied. Every file that is opened passes through it. It may modify s. For

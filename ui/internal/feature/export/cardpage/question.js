@@ -35,7 +35,7 @@ const questionView = (() => {
 			if (!open && !answer.right && !last) continue
 			const sign = open && !given.includes(answer.text) ? "" : answer.right ? "✓ " : "✗ "
 			const button = addElement("button", sign + answer.text, "choice " + (sign && (answer.right ? "right" : "wrong")))
-			if (last) addElement("p", answer.because || card.because || "", "because")
+			if (last) addElement("p", answer.because || card.because || card.answers?.find(a => a.right)?.because || "", "because")
 			if (!open) button.setAttribute("aria-disabled", "true")
 			else button.onclick = () => {
 				const all = [...given.filter(text => text !== answer.text), answer.text]

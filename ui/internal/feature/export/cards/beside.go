@@ -102,7 +102,7 @@ func (c *comparison) illustrate(out *Card, at *timeline.Point, isNew, withhold b
 		return
 	}
 	out.Outcomes, out.Why = describeOutcomes(at)
-	out.dropRepeatedSentences()
+	out.DropRepeatedSentences()
 	if isNew {
 		out.Outcomes = append(out.Outcomes, c.narrateSecond(at)...)
 	}

@@ -35,8 +35,8 @@ func sentencesOfTitle(title string) sentenceSet {
 	return printed
 }
 
-// dropRepeatedSentences removes from the outcomes and the reason of c what the card has said before.
-func (c *Card) dropRepeatedSentences() {
+// DropRepeatedSentences removes from the outcomes and the reason of c what the card has said before.
+func (c *Card) DropRepeatedSentences() {
 	printed := sentencesOfTitle(c.Title)
 	printed.add(c.Text)
 

@@ -220,7 +220,7 @@ func (sc *Scenario) illustrate(out *Card, i int, hidesAnswer bool) {
 
 	if !hidesAnswer {
 		out.Outcomes, out.Why = sc.outcomesOfCard(i)
-		out.dropRepeatedSentences()
+		out.DropRepeatedSentences()
 	}
 	if i == len(sc.cards)-1 && sc.problem != "" {
 		out.Outcomes = append(out.Outcomes, Remark{"The run stops early: " + sc.problem, toneBad})

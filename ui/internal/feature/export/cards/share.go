@@ -19,7 +19,7 @@ func (c *Cluster) Share() (fragment, file string, err error) {
 	}
 
 	doc := rundoc.Open(snapshot, c.session.Timeline.Start().State())
-	tour := doc.Tour(rundoc.View{})
+	tour := doc.Tour(rundoc.View{SkipFalseStarts: true})
 	fragment, err = link.Of(tour.Script(rundoc.ScriptOptions{End: doc.End()}))
 	if errors.Is(err, link.ErrLong) && snapshot.Choices() <= maxLinkedSteps {
 		fragment, err = link.Of(tour.Script(rundoc.ScriptOptions{End: doc.End(), ShortSteps: true}))

@@ -111,6 +111,7 @@ func (st *story) addHeadline(v *visit) {
 	case v.point.Choice.Verb != engine.DeliverMsg:
 		c.Title = m.Headline
 	}
+	v.cards[at].DropRepeatedSentences()
 }
 
 // hideRiskBeforeQuestion removes a warning such as "may be stale" from the status, until a demonstration's prediction

@@ -40,7 +40,7 @@ func (l *Lecture) publishCard(r *runview.Run, projected *exhibit.Exhibit, pair *
 
 	l.lastCard = live.Event{
 		Run:  cmp.Or(r.Name, "run"),
-		At:   l.lastEvent.At,
+		At:   r.Timeline.Cursor().ID(), // unlike the feed, a card can show a covered step
 		Ask:  openPollID,
 		Card: encodeCard(card),
 	}
