@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
@@ -32,6 +33,9 @@ type preview struct {
 	player *pace.Player // nil while it is being measured, and after an error
 	measurement
 	isWanted bool // the user has asked to play it before it was measured
+
+	isStarted  bool
+	isOutdated atomic.Bool // its measurement stops then
 }
 
 // measurement is computed in the background, from a copy of the run.
@@ -46,35 +50,54 @@ type measuredMsg struct {
 	measurement
 }
 
-// measure returns the command that brings the preview up to date, or nil if it is.
+// measure returns the command that brings the preview up to date, or nil if it is. One measurement runs at a time, so the edits
+// that are made meanwhile cost one more together.
 func (e *editor) measure(to screen.Updater) tea.Cmd {
 	if !e.isOpen() {
 		return nil
 	}
-	tip := e.run.History.LineEnd()
-	if p := e.preview; p != nil && p.doc == e.run.History.Doc() && (p.tip == tip || e.playing) {
+
+	doc, tip := e.run.History.Doc(), e.run.History.LineEnd()
+	if p := e.preview; p == nil || p.doc != doc || (p.tip != tip && !e.playing) {
+		e.Pause()
+		e.preview = &preview{doc: doc, tip: tip}
+	}
+
+	p := e.preview
+	if p.isStarted {
 		return nil
 	}
-	e.Pause()
-	p := &preview{doc: e.run.History.Doc(), tip: tip}
-	e.preview = p
+	if e.measuring != nil {
+		e.measuring.isOutdated.Store(true)
+		return nil
+	}
+
+	p.isStarted = true
 	snapshot, nameOf, err := e.run.Journal.SnapshotOfLine()
 	if err != nil {
 		p.err = err
 		return nil
 	}
-	p.nameInCopy = nameOf
+	p.nameInCopy, e.measuring = nameOf, p
 	start := e.run.Timeline.Start().State()
-	return screen.Background(to, func() measuredMsg { return measuredMsg{p, measureExport(rundoc.Open(snapshot, start))} })
+	return screen.Background(to, func() measuredMsg {
+		return measuredMsg{p, measureExport(rundoc.Open(snapshot, start), p.isOutdated.Load)}
+	})
 }
 
-func measureExport(d *rundoc.Doc) measurement {
+// measureExport plans the replay of a run. It returns the zero value as soon as it is outdated.
+func measureExport(d *rundoc.Doc, isOutdated func() bool) measurement {
 	if err := d.CheckTrim(); err != nil {
 		return measurement{err: err}
 	}
 
 	schedule := pace.NewSchedule(d.Tour(rundoc.View{SkipFalseStarts: !d.Head().NoPauses})).WithIntroduction()
-	schedule.Steps()
+	for i := 0; schedule.Step(i) != nil; i++ {
+		if isOutdated() {
+			return measurement{}
+		}
+	}
+
 	gif, _, err := story.Animate(schedule, true)
 	if err != nil {
 		return measurement{err: err}
@@ -83,6 +106,9 @@ func measureExport(d *rundoc.Doc) measurement {
 }
 
 func (e *editor) onMeasured(msg measuredMsg) {
+	if msg.of == e.measuring {
+		e.measuring = nil
+	}
 	if msg.of != e.preview {
 		return
 	}
@@ -118,18 +144,11 @@ func (e *editor) playPreview(player *pace.Player) {
 	hasNextStep := isCursorInExport && player.Schedule.Step(player.Position().Step+1) != nil
 	if !hasNextStep {
 		player.Rewind()
-		e.reopenQuestions()
+		e.run.Lesson.ForgetAnswers()
 	}
 
 	e.playing = true
 	e.scheduled = player
-}
-
-// reopenQuestions forgets the answers that the preview has revealed.
-func (e *editor) reopenQuestions() {
-	clear(e.run.Lesson.Answers)
-	clear(e.run.Lesson.Skipped)
-	e.run.ViewVersion++
 }
 
 func (e *editor) previewFooterText() string {

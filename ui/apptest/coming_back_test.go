@@ -1,0 +1,175 @@
+package apptest
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"synod/engine/script"
+	"synod/presets"
+	"synod/ui/internal/session"
+	"synod/ui/internal/session/document"
+	"synod/ui/internal/storage/playlist"
+	"synod/ui/internal/storage/userdata"
+	"synod/ui/tui"
+)
+
+// inEmptyHome runs a test on a fake clock, in an empty folder and without recordings.
+func inEmptyHome(t *testing.T, test func(t *testing.T)) {
+	synctest.Test(t, func(t *testing.T) {
+		useTempDataFolder(t)
+		t.Chdir(t.TempDir())
+		test(t)
+	})
+}
+
+func builtInScript(name string) *script.Script {
+	preset, _ := presets.Find(name)
+	return preset.Script
+}
+
+func openTalk(t *testing.T, text string) *program {
+	_ = os.WriteFile("talk.synod", []byte(text), 0o600)
+	return start(t, 100, 32, optionsToOpen(t, "talk.synod"))
+}
+
+// resumeTalk replaces the text of the file, and does what open --last does.
+func resumeTalk(t *testing.T, text string) *program {
+	time.Sleep(time.Second)
+	_ = os.WriteFile("talk.synod", []byte(text), 0o600)
+	last, _ := userdata.Last()
+	o := optionsToOpen(t, last.Path)
+	o.At, o.Source = tui.AtEnd, session.SourceOf(o.Open, optionsToOpen(t, "talk.synod").Open, last.Name, presets.Protocols())
+	return start(t, 100, 32, o)
+}
+
+func TestResumeKeepsBothVersionsOfANote(t *testing.T) {
+	inEmptyHome(t, func(t *testing.T) {
+		openTalk(t, writtenTalk).press("right", `"`, "ctrl+u").submit("Mine.").quit()
+		resumeTalk(t, strings.Replace(writtenTalk, "Then note901x.", "Theirs.", 1)).expect("Both are kept").press("esc").expect("Theirs.", "Mine.")
+	})
+}
+
+func TestResumeSaysThatTheStepsHaveChanged(t *testing.T) {
+	inEmptyHome(t, func(t *testing.T) {
+		openTalk(t, writtenTalk).repeat(3, "right").quit()
+		p := resumeTalk(t, strings.Replace(writtenTalk, "pear", "plum", 1)).expect("no longer fit")
+		p.press("home", "right").expect("plum")
+	})
+}
+
+func TestResumeTakesTheTrimOfTheFileAsItIsNow(t *testing.T) {
+	inEmptyHome(t, func(t *testing.T) {
+		openTalk(t, strings.Replace(writtenTalk, "---", "end: 2\n---", 1)).repeat(3, "right").quit()
+		if _, end := resumeTalk(t, strings.Replace(writtenTalk, "---", "end: 4\n---", 1)).session().Journal.Trim(); end != 4 {
+			t.Errorf("the trim ends at step %d, want 4", end)
+		}
+	})
+}
+
+func TestLongestNoteLeavesTheLogReadable(t *testing.T) {
+	inEmptyHome(t, func(t *testing.T) {
+		p := start(t, 100, 32, Options{Open: builtInScript("basic-paxos"), Name: "basic-paxos"}).repeat(11, "right")
+		note := strings.Repeat("é", 2000) + strings.Repeat("a", 100)
+		for p.session().Journal.Annotate(script.Narrate, note) != nil {
+			note = note[:len(note)-1]
+		}
+		if _, err := session.ReadRecording(p.session().Journal.Path()); err != nil {
+			t.Error(err)
+		}
+	})
+}
+
+func TestNoteThatIsTooLongForThePromptStaysWhole(t *testing.T) {
+	inEmptyHome(t, func(t *testing.T) {
+		long := strings.Repeat("> This sentence explains the promise of an acceptor in some detail.\n", 90) + "> Last.\n"
+		p := openTalk(t, strings.Replace(writtenTalk, "---\n", "---\n"+long, 1)).press(`"`).expect("Edit it in its file").press("enter")
+		if note := p.session().Journal.Annotation(script.Narrate); !strings.HasSuffix(note, "Last.") {
+			t.Errorf("the note has %d bytes, and lacks its end", len(note))
+		}
+	})
+}
+
+func TestLastRunIsTheOneInWhichTheUserActedLast(t *testing.T) {
+	inEmptyHome(t, func(t *testing.T) {
+		expectLast := func(after, want string) {
+			t.Helper()
+			if last, _ := userdata.Last(); last.Name != want {
+				t.Errorf("after %s, the last run is %s, want %s", after, last.Name, want)
+			}
+			time.Sleep(time.Second)
+		}
+
+		lecture := openTalk(t, writtenTalk).press("right")
+		expectLast("a step", "talk")
+		free, _ := session.OpenFreePlay("raft", "", 0, presets.Protocols())
+		cluster := start(t, 100, 32, Options{Open: free.Script, Name: "raft", Play: &tui.Simulation{Seed: 3}}).wait(10 * time.Second)
+		expectLast("starting a cluster", "raft")
+		lecture.press("left")
+		expectLast("going back in the lecture", "talk")
+		cluster.wait(5*time.Second).press("tab", "q").quit()
+		expectLast("looking at the cluster, and quitting it", "talk")
+	})
+}
+
+func TestHandOutFollowsARenamedWhatIf(t *testing.T) {
+	go serveCommands(t)
+	inEmptyHome(t, func(t *testing.T) {
+		o := Options{Open: builtInScript("one-round"), Name: "one-round", Layout: "presenter"}
+		o.Playlist = []tui.Scene{{Name: o.Name, Script: o.Open}}
+		o.Shown = playlist.NewShown(playlist.Source{Title: "Monday", Entries: []string{o.Name}})
+		start(t, 80, 24, o).press("right", "right").runCommands("crash A1").quit()
+
+		last, _ := userdata.Last()
+		if _, err := document.Rename(last.Path, "good one"); err != nil {
+			t.Fatal(err)
+		}
+		if page, err := callCommand("x.html", "export", o.Shown.Path(), "-o", "x.html"); !strings.Contains(page+inflate(page), "A1 crashes") {
+			t.Errorf("the page lacks the what-if: %v", err)
+		}
+	})
+}
+
+func TestEveryRecordingCanBeFound(t *testing.T) {
+	inEmptyHome(t, func(t *testing.T) {
+		copyLast := func(times int) {
+			last, _ := userdata.Last()
+			text, _ := os.ReadFile(last.Path)
+			for range times {
+				f, _ := userdata.Create(last.Name)
+				fmt.Fprint(f, string(text))
+				f.Close()
+			}
+		}
+		openTalk(t, writtenTalk).press(`"`).submit("A zebra.").quit()
+		openTalk(t, writtenTalk).press("esc", "right").quit()
+		copyLast(6)
+		start(t, 80, 24, Options{Open: builtInScript("one-round"), Name: "one-round"}).press("right").quit()
+		copyLast(60)
+
+		replay := start(t, 80, 24, Options{First: true, Item: "replay"}).expect("still being read").expectNot("No run is recorded")
+		replay.wait(time.Second).expect("1 of 8").expectNot("reading your runs")
+
+		browse := start(t, 80, 24, Options{}).press("/").typeText("zebra").expect("reading your runs").expectNot("Nothing matches")
+		browse.wait(time.Second).expect("talk", "1 note")
+	})
+}
+
+func TestLinkHasNoFalseStart(t *testing.T) {
+	go serveCommands(t)
+	inEmptyHome(t, func(t *testing.T) {
+		a := newAuthor(t, "paxos")
+		a.stepTo(5).Seek(4)
+		text := view(t, a.text(), Options{}).runCommands("goto 4", "crash A1", "step 3").session().Journal.Text()
+		_ = os.WriteFile("run.synod", []byte(text), 0o600)
+
+		saved, _ := readRunContent("run.synod")
+		h := &historyTrial{verdicts: map[historyLaw]string{}}
+		if linked := h.checkLink("run.synod", saved); len(saved.endings) != 2 || len(linked.endings) != 1 {
+			t.Errorf("the file has %d endings and its link %d, want 2 and 1", len(saved.endings), len(linked.endings))
+		}
+	})
+}
