@@ -167,7 +167,7 @@ func TestLinkHasNoFalseStart(t *testing.T) {
 		_ = os.WriteFile("run.synod", []byte(text), 0o600)
 
 		saved, _ := readRunContent("run.synod")
-		h := &historyTrial{verdicts: map[historyLaw]string{}}
+		h := &historyTrial{verdicts: map[historyLaw]string{}, hasQuit: true}
 		if linked := h.checkLink("run.synod", saved); len(saved.endings) != 2 || len(linked.endings) != 1 {
 			t.Errorf("the file has %d endings and its link %d, want 2 and 1", len(saved.endings), len(linked.endings))
 		}

@@ -1,11 +1,19 @@
 package apptest
 
 import (
+	"cmp"
+	"encoding/json"
+	"fmt"
 	"os"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
+
+	"synod/ui/internal/feature/export/cards"
+	"synod/ui/internal/feature/lecture/live"
+	"synod/ui/internal/storage/playlist"
+	"synod/ui/tui"
 )
 
 // withThreeEndings presents a lecture whose endings fork after step 1. The author begins with some commands, and may end
@@ -104,6 +112,45 @@ func TestFramesOfAReplayDoNotReturnToWhereItWasSaved(t *testing.T) {
 		frames, err := callCommand("", "export", h.file, "--format", "txt")
 		if text, _ := os.ReadFile(h.file); err != nil || !strings.Contains(frames, "note3x") || strings.Contains(frames, "earlier ending") {
 			h.t.Errorf("got the error %v, and for\n%s\nthe frames\n%s", err, text, frames)
+		}
+	})
+}
+
+func TestFollowerLeavesAWhatIfWithThePresenter(t *testing.T) {
+	p := startLecture(t, Options{Open: builtInScript("one-round"), Name: "one-round", Layout: "presenter"})
+	p.press("esc", "right", "right").runCommands("crash A1").pressUntil("pgdown", "Back at the script")
+	if got, want := p.join("ann").expectInSync().session().LastStep(), p.step(); got != want {
+		t.Errorf("the follower's line ends at step %d, want %d", got, want)
+	}
+}
+
+func TestCardOfACoveredStepHasItsNumberAndNoKey(t *testing.T) {
+	p := startLecture(t, Options{Open: builtInScript("one-round"), Name: "one-round", Layout: "presenter"})
+	p.press("esc", "right", "C", "right").expect("reveals it")
+
+	text, _, _ := p.cards.From("")
+	if got, want := live.Read(string(text)).At, p.session().Timeline.Cursor().ID(); got != want || strings.Contains(string(text), "reveals it") {
+		t.Errorf("the card is at %s, want %s and no key in %q", got, want, p.latestCard().Says)
+	}
+}
+
+func TestPageSaysOnceThatAWhatIfBlocksTheCluster(t *testing.T) {
+	go serveCommands(t)
+	inEmptyHome(t, func(t *testing.T) {
+		o := Options{Open: builtInScript("one-round"), Name: "one-round", Layout: "presenter"}
+		o.Playlist = []tui.Scene{{Name: o.Name, Script: o.Open}}
+		o.Shown = playlist.NewShown(playlist.Source{Title: "Monday", Entries: []string{o.Name}})
+		start(t, 80, 24, o).press("right", "right").runCommands("crash A2", "crash A3").quit()
+
+		page, err := callCommand("x.html", "export", o.Shown.Path(), "-o", "x.html")
+		var deck struct{ Cards []cards.Card }
+		if err := cmp.Or(err, json.NewDecoder(strings.NewReader(inflate(page))).Decode(&deck)); err != nil {
+			t.Fatal(err)
+		}
+		for _, c := range deck.Cards {
+			if text := fmt.Sprint(c.Title, c.Text, c.Outcomes, c.Why); strings.Count(text, "The cluster is blocked") > 1 {
+				t.Errorf("a card repeats itself: %s", text)
+			}
 		}
 	})
 }

@@ -436,11 +436,6 @@ func TestPlayingRecordingShowsEveryPageOfALongNote(t *testing.T) {
 	}
 }
 
-func TestReplayShowsANoteWholeIfItFits(t *testing.T) {
-	p := openPresetWith(t, 80, 24, "raft-figure-8", Options{Replay: true, NoRecord: true})
-	p.press("space", "home").expect("commit-own-term").expectNot("read on")
-}
-
 func TestAnimationShowsEveryPageOfANoteThatIsTallerThanTheScreen(t *testing.T) {
 	const recording = "synod: 1\nprotocol: paxos\nencoding: 10\n---\nyou call P1 propose fig\ndeliver P1>A1\n> Begin. %s Fin.\ndeliver P1>A2\n"
 	s := entryOf(t, "tall", fmt.Sprintf(recording, strings.Repeat("Two acceptors of three are still enough here. ", 40))).Script

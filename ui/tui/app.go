@@ -119,7 +119,7 @@ func newApp(o Options, protocols script.Registry) *app {
 	a.runScreen = runscreen.New(a, runscreen.Config{
 		Env: &a.env, Layout: layout.ParseMode(o.Layout),
 		Playlist: list,
-		Speed:    o.Speed, Replay: o.Replay, NoHold: o.NoHold, ASCII: o.ASCII,
+		Speed:    o.Speed, NoHold: o.NoHold, ASCII: o.ASCII,
 		Browser: o.inBrowser(), Lecture: a.lecture, Follower: a.follower,
 	})
 	return a

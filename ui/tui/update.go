@@ -268,7 +268,7 @@ func (a *app) runKey(key string) tea.Cmd {
 	b := a.front.Keys().Lookup(key)
 	isClose := b != nil && b.Action == "close"
 
-	a.isDismissingReply = isClose && a.status != "" && a.replying == a.front
+	a.isDismissingReply = isClose && a.showsStatus() && a.replying == a.front
 	defer func() { a.isDismissingReply = false }()
 	a.replying = a.front
 	if isClose { // what it announces must not delay the next one

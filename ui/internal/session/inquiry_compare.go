@@ -130,7 +130,7 @@ func (sec *SecondRun) LocateInMoments(p *timeline.Point) (right *timeline.Point,
 func (in *Inquiry) OpenNamed(words string, protocols script.Registry) (*SecondRun, error) {
 	s := in.session
 	if run := in.findRun(words); run != nil {
-		title := "branch " + run[len(run)-1].Branch.Name
+		title := s.NameBranch(run[len(run)-1])
 		return &SecondRun{Selector: words, Title: title, Pairs: timeline.InStep(s.Timeline.Start(), run),
 			Points: run, head: &s.Script.Head, account: s.Inputs}, nil
 	}

@@ -88,7 +88,7 @@ func (s *Session) CycleEndings(endings []*timeline.Point, by int) (msg string) {
 
 	end := endings[(current+by+len(endings))%len(endings)]
 	s.visitEnding(end)
-	return "branch " + end.Branch.Name
+	return s.NameBranch(end)
 }
 
 // Endings returns the last point of each kept ending: all those of a recording, and those of a scenario so far.

@@ -37,7 +37,12 @@ func (v *View) hiddenStep() stepText {
 }
 
 // coverText returns a placeholder followed by the key that reveals the part.
-func (v *View) coverText(what string) string { return what + "  · " + v.keyOf("show") + " reveals it" }
+func (v *View) coverText(what string) string {
+	if v.OmitsKeys {
+		return what
+	}
+	return what + "  · " + v.keyOf("show") + " reveals it"
+}
 
 func drawCovered(c *canvas.Canvas, text string) { c.Text(0, 0, text, canvas.Select.Bold()) }
 

@@ -83,6 +83,7 @@ type View struct {
 	IsFrameless     bool           // draw hosts without frames
 
 	ForViewer bool // the run plays for an audience: the script's text is bold, and shown alone
+	OmitsKeys bool // the text is for another screen, so a covered part names no key
 	OmitsCure bool // the faults are another user's, so the text does not say what to repair
 
 	// Moment, if set, is the key moment whose headline and reason describe the last step. While Running,

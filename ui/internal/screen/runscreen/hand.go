@@ -24,7 +24,7 @@ import (
 // the picture, and no question, vote or lesson has those keys.
 func (p *plan) planHand(in *situation) {
 	r := in.run
-	isFreePlay := r.Unscripted || r.InSandbox
+	isFreePlay := r.Mode.IsFreePlay() || r.InSandbox
 	isWatched := in.isExport || in.replayStep != nil || in.isOnRecording || in.config.isFilmed || in.config.Follower.InSync()
 	hasPart := r.Browsing || (!isWatched && (isFreePlay || r.HasLeftScript()))
 	isChoosing := hasPart && !in.isPlaying && !r.Running && r.View.Focus == pane.OnNext && !p.isSideViewFocused

@@ -20,7 +20,7 @@ func (s *Screen) findSceneOf(r *runview.Run) *catalog.Scene {
 
 	resumed := userdata.Recording{Name: r.Name} // such a run is named after its recording
 	hasName := r.Name == scene.Name || resumed.Of(scene.Name)
-	if !hasName || r.IsVariant() || r.Unscripted || r.Journal.OnDemand {
+	if !hasName || r.IsVariant() || r.Mode.Purpose != session.ToExplore || r.Journal.OnDemand {
 		return nil
 	}
 	return scene
@@ -41,19 +41,19 @@ func (s *Screen) KeepSceneRun(r *runview.Run) {
 }
 
 // enterScene opens a scene at its start. It goes on with the scene's last run, if the script can take its steps.
-func (s *Screen) enterScene(scene *catalog.Scene) error {
+func (s *Screen) enterScene(scene *catalog.Scene, purpose session.Purpose) error {
 	if scene.LastRun == nil {
-		return s.Open(scene.Script, scene.Name, "")
+		return s.Open(scene.Script, scene.Name, "", purpose)
 	}
 	recording, _, err := recfile.Load(scene.LastRun.Path, []byte(scene.LastRun.Text))
 	if err != nil || !session.CanContinue(recording, scene.Script, s.config.Env.Protocols) {
-		return s.Open(scene.Script, scene.Name, "")
+		return s.Open(scene.Script, scene.Name, "", purpose)
 	}
 	if err := s.Continue(recording, scene.Script, scene.Name); err != nil {
 		return err
 	}
 
-	s.noteViewer()
+	s.updateAudience()
 	s.run.ReturnToScript()
 	s.run.Lesson.ForgetAnswers()
 	s.run.PlayFrom("")

@@ -1,5 +1,5 @@
 // Package compare shows a second run beside the one on the run screen and steps both together. It
-// is a runview.Mode: the first run leads, and keeps all keys that the comparison does not take.
+// is a runview.Comparison: the first run leads, and keeps all keys that the comparison does not take.
 package compare
 
 import (
@@ -57,7 +57,7 @@ type Comparison struct {
 	endings   *endingPair // nil unless the runs are the two endings of a lecture
 }
 
-var _ runview.KeyedMode = (*Comparison)(nil)
+var _ runview.KeyedComparison = (*Comparison)(nil)
 
 // New returns a comparison of the host's run with a second one.
 func New(host Host, second *session.SecondRun) *Comparison {

@@ -27,7 +27,7 @@ type Outcome struct {
 	page *history.Picture // of the step, or nil
 }
 
-var _ runview.KeyedMode = (*Outcome)(nil)
+var _ runview.KeyedComparison = (*Outcome)(nil)
 
 // ListLevels returns the consistency levels that the compared requests name.
 func (o *Outcome) ListLevels() []string { return o.runs.ListLevels() }
