@@ -85,7 +85,10 @@ func (in *Inquiry) CompareWithoutFaults() *whatif.Comparison {
 	// In a reopened recording, what the user did after the fault belongs to the experiment, even if it has
 	// not been replayed yet.
 	s.playAhead(lastFault.Step + whatif.MaxRequestSteps)
-	return s.Inputs.Compare(s.Sim, s.Timeline)
+	if s.Mode.Audience == Class {
+		return s.Inputs.Compare(s.Sim, s.Timeline, whatif.ForAudience)
+	}
+	return s.Inputs.Compare(s.Sim, s.Timeline, whatif.ForAuthor)
 }
 
 // VisitBranchEnds plays the script from its start, and yields at the end of each branch.

@@ -136,7 +136,7 @@ deliver A3>P1 accepted  #4af827c2214a7cf1 +0.032s
 		if hasComparison := i >= 0; hasComparison != isFinished {
 			t.Errorf("the what-if is finished = %v, but has a comparison = %v", isFinished, hasComparison)
 		} else if isFinished {
-			expectInOrder(t, "the comparison", page.Cards[i].Text+page.Cards[i].Description, "With your 2 faults", "P1's propose(pear)")
+			expectInOrder(t, "the comparison", page.Cards[i].Text+page.Cards[i].Description, "With the 2 faults", "P1's propose(pear)")
 		}
 	}
 }

@@ -51,7 +51,7 @@ func (st *story) compareWhatIf(v *visit) {
 	if _, goesOn := st.session.Inputs.PeekNextStep(v.point); goesOn || !st.tour.Doc.IsWhatIf(v.point) {
 		return
 	}
-	runs := st.session.Inputs.Compare(st.session.Sim, st.session.Timeline)
+	runs := st.session.Inputs.Compare(st.session.Sim, st.session.Timeline, whatif.ForAudience)
 	if runs == nil {
 		return
 	}
