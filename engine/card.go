@@ -103,8 +103,8 @@ type Entry struct {
 type Version struct {
 	Value  string
 	Vector []Counter
-	Ahead  []NodeID // the components in which it is ahead of a sibling; they are marked
-	Dot    Counter  // the write that made it, if Vector alone does not describe it
+	Ahead  []NodeID // the components in which it is ahead of a sibling; they are marked, or else its dot
+	Dot    Counter  // the write that made it, if that follows a gap; Vector is then its context, as in [1 0]+A:4
 }
 
 // Counter is one component of a version vector.
@@ -175,7 +175,7 @@ type Chip struct {
 	Payload     []string
 	PayloadTint Tint      // by default, Tint
 	VoteBallot  string    // if the payload reports a vote, its ballot: the first or the last word, which a short label leaves out
-	Versions    []Version // a payload that is shown in the run's notation for version vectors
+	Versions    []Version // a payload with version vectors; a last one without a value is the vector of all before it
 	Denied      bool      // it is a denial or a rejection, and is drawn hollow
 }
 

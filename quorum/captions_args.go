@@ -49,6 +49,7 @@ var newVersionArgs = sharedArgs{
 	{"siblingDecision", "value"}, // the same in a few words
 	{"deleteAction", "value"},    // completes "A …" for a delete
 	{"deleteReason", "value"},
+	{"writer", "node"}, // the identity whose counter the coordinator raises
 }
 
 // countArgs describes a coordinator that counts responses.

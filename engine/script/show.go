@@ -19,8 +19,11 @@ func Panes() []string {
 		"history", "grid", "network", "versions", "operations", "algorithm"}
 }
 
+// comparedVersion matches "soup [A:1 B:0]" or "tea [A:0 B:0]+A:2". Its group is the inside of the bracket.
+const comparedVersion = `[^\s\[\]]+ \[(\w+'*:\d+(?: \w+'*:\d+)*)\](?:\+\w+'*:\d+)?`
+
 var (
-	vectorPair = regexp.MustCompile(`^[^\s\[\]]+ \[(\w+:\d+(?: \w+:\d+)*)\] [^\s\[\]]+ \[(\w+:\d+(?: \w+:\d+)*)\]$`)
+	vectorPair = regexp.MustCompile("^" + comparedVersion + " " + comparedVersion + "$")
 	counter    = regexp.MustCompile(`:\d+`)
 )
 

@@ -92,7 +92,7 @@ func TestPictureCanBeLookedUp(t *testing.T) {
 		{"multi-paxos", "what is ★", "Marks what is chosen."},
 		{"etcd", "what is ★?", "Marks what is committed."},
 		{"kafka", "★", "Marks what is acknowledged."},
-		{"quorum", "what does the star mean", "dot: The one write"},
+		{"quorum", "what is a dot", "dot: The one write"},
 		{"paxos", "what is 1.P1", "ballot: A numbered attempt"},
 		{"multi-paxos", "what is ballot 12.S3?", "ballot: A numbered attempt"},
 		{"paxos", "what is a promise quorum", "promise quorum: "},

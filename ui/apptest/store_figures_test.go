@@ -57,7 +57,7 @@ func TestStoreGivesTheVectorsOfPublishedFigures(t *testing.T) {
 			cluster:    "quorum nodes=1",
 			requests:   "1 k v1; 3 v2; 1 v3",
 			want:       []string{"N=1 W=1 R=1", "2 siblings"},
-			wantInTree: []string{"[A:2*]", "[A:3*]"},
+			wantInTree: []string{"[A:0]+A:2", "[A:1]+A:3"},
 		},
 		{
 			name:     "Dynamo, figure 2",

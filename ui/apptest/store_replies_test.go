@@ -22,8 +22,8 @@ func TestCaptionSaysWhyAReplyWins(t *testing.T) {
 		{"", cat + dog, "dog [0 2 0] wins over A's cat [0 1 0]: B:2 > B:1, and no counter is lower."},
 		{"", cat + dog, "R + W > N, so the quorums overlap."},
 		{"", cat + dog, "R = 2, so A does not wait for B."},
-		{"", cat + strings.ReplaceAll(dog, "c1", "c2"), "'s dog are concurrent"}, // [0 2* 0] would seem to follow [0 1 0]
-		{"clients=3", cat + dog, "B:2 > B:1"},                                    // a table
+		{"", cat + strings.ReplaceAll(dog, "c1", "c2"), "'s dog [0 0 0]+B:2 are concurrent"},
+		{"clients=3", cat + dog, "B:2 > B:1"}, // a table
 		{"n=5 r=2 w=2", cat + dog, "no counter is lower. R + W ≤ N, so the result may be stale."},
 		{"repair=before", cat + dog, "B:2 > B:1"},
 		{"", cat + "call c1 delete pet" + missA, "tombstone [0 2 0] wins over A's cat [0 1 0]: B:2 > B:1"},

@@ -172,10 +172,17 @@ func (c *causalHistories) comparePair(s *model.Settings, a, b *evidence.WrittenV
 	for between := range c.past[later] {
 		isParent = isParent && !c.past[between][earlier]
 	}
-	isCovered := a != b && a.Vector().Covers(b.Dot)
+
+	// The course's rule: a version replaces another if its bracket covers the other's bracket and dot.
+	bracket, dots := a.Notation()
+	isCovered := a != b && bracket.Covers(b.Dot)
+	hasExactRule := s.Scheme == version.Dotted && s.Truncate == 0
+	mayBeAfterGap := s.Scheme == version.LastWriter && version.Vector(dots).Covers(b.Dot)
 	switch {
-	case !slices.Contains(a.Starred, b.Dot.Node) && isCovered != descends:
-		return fmt.Sprintf("the vector covers the write: got %v, want %v", isCovered, descends)
+	case isCovered != descends && (isCovered || !mayBeAfterGap):
+		return fmt.Sprintf("the bracket covers the write: got %v, want %v", isCovered, descends)
+	case hasExactRule && (a != b && bracket.Descends(b.Vector())) != hasSeen:
+		return fmt.Sprintf("the bracket covers the other's bracket and dot: got %v, want %v", !hasSeen, hasSeen)
 	case s.Scheme == version.Latest && !hasSeen && b.Index < a.Index: // a context also covers the siblings that were dropped
 	case s.Truncate > 0 && hasSeen: // a truncated context may lack what its client has seen
 		return ""

@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/declare/subject"
+	"synod/engine/vocabulary"
 	"synod/internal/prose"
 	"synod/quorum/internal/calls"
 	"synod/quorum/internal/model"
@@ -84,7 +85,10 @@ func (r Replica) cardIn(w *engine.World) engine.Card {
 
 	if len(r.Suspects) > 0 {
 		suspects := engine.Row{Label: "suspects", Field: "down", Text: model.SpaceList(r.Suspects), Rank: optionalRank}
-		if w != nil && len(r.Ops) == 0 && !slices.ContainsFunc(r.Suspects, w.Up) { // the picture marks crashed nodes
+
+		// The picture marks crashed nodes. A real system still lists them, since its failure detector picks the fallbacks.
+		isTextbook := w != nil && w.System().Labels() == vocabulary.Plain
+		if isTextbook && len(r.Ops) == 0 && !slices.ContainsFunc(r.Suspects, w.Up) {
 			suspects.Rank = subject.LocalRank
 		}
 		c.Rows = append(c.Rows, suspects)

@@ -47,22 +47,24 @@ func newComparison(l evidence.Lineage, by engine.NodeID, m evidence.Merge) *comp
 type comparedVersion struct {
 	*evidence.WrittenVersion
 	label    string
-	clock    version.Vector
-	stars    []engine.NodeID
-	isShared bool // the vector also stands for other siblings, kept or dropped
+	clock    version.Vector // with its own write
+	bracket  version.Vector // clock, or only its context if it has a gap
+	dots     []version.Dot  // its own write, if it has a gap
+	isShared bool           // the vector also stands for other siblings, kept or dropped
 }
 
 // side returns v, which is a version of the object o, as it is compared with other.
 func (c *keyChart) side(v, other *evidence.WrittenVersion, o version.Object) comparedVersion {
-	side := comparedVersion{WrittenVersion: v, label: v.Value, clock: v.Vector(), stars: v.Starred}
+	side := comparedVersion{WrittenVersion: v, label: v.Value, clock: v.Vector()}
+	side.bracket, side.dots = v.Notation()
 	if v.Value == other.Value && v.Client != other.Client && v.Client != "" {
 		side.label = c.name(v.Client) + "'s " + v.Value
 	}
 	if !c.TellsSiblingsApart() {
 		side.clock, side.isShared = o.Clock, len(o.Siblings) > 1 || !v.Vector().Descends(o.Clock)
 	}
-	if side.isShared {
-		side.stars = nil
+	if side.isShared || side.dots == nil {
+		side.bracket, side.dots = side.clock, nil
 	}
 	return side
 }
@@ -86,13 +88,8 @@ func (c *keyChart) describeComparison(x *comparison) *chart.Comparison {
 		out.Rows[0][0] = nil
 		out.Rows = append(out.Rows,
 			compareRow(chart.Span{Text: "timestamp"}, strconv.Itoa(a.Timestamp), strconv.Itoa(b.Timestamp), cmp.Compare(a.Timestamp, b.Timestamp)))
-	}
-	for _, id := range c.listWriters(a.clock.Merge(b.clock)) {
-		if order := cmp.Compare(a.clock.At(id), b.clock.At(id)); c.Scheme != version.LastWriter {
-			out.Rows = append(out.Rows,
-				compareRow(chart.Span{Text: c.name(id), Owner: string(id)},
-					formatCounter(a.clock, a.stars, id), formatCounter(b.clock, b.stars, id), order))
-		}
+	} else {
+		out.Rows = append(out.Rows, c.compareCounters(a, b)...)
 	}
 	out.Remarks = []chart.Text{chart.Say(chart.Plain, c.describeRelation(a, b)), chart.Say(chart.Lit, c.describeDecision(x, a, b))}
 	compared := a.label + " and " + b.label
@@ -102,6 +99,29 @@ func (c *keyChart) describeComparison(x *comparison) *chart.Comparison {
 	summary := chart.Say(chart.Strong, title+" "+compared+".")
 	out.Summary = chart.Forms{slices.Concat(summary, out.Remarks[0], out.Remarks[1]), slices.Concat(summary, out.Remarks[1])}
 	return out
+}
+
+// compareCounters returns a row for each counter in the brackets of two versions, and one for their dots if either has
+// a gap. A dot is lit if the other version lacks that write.
+func (c *keyChart) compareCounters(a, b comparedVersion) (rows [][]chart.Text) {
+	for _, id := range c.listWriters(a.clock.Merge(b.clock)) {
+		x, y := a.bracket.At(id), b.bracket.At(id)
+		rows = append(rows, compareRow(chart.Span{Text: c.name(id), Owner: string(id)}, strconv.Itoa(x), strconv.Itoa(y), cmp.Compare(x, y)))
+	}
+	if !a.skipsWrite() && !b.skipsWrite() {
+		return rows
+	}
+
+	describeDot := func(v, other comparedVersion) chart.Text {
+		switch {
+		case v.dots == nil:
+			return nil
+		case other.bracket.Descends(v.dots), slices.Equal(v.dots, other.dots):
+			return chart.Say(chart.Plain, c.formatDots(v.dots))
+		}
+		return chart.Say(chart.Lit, c.formatDots(v.dots))
+	}
+	return append(rows, []chart.Text{chart.Say(chart.Faint, "dot"), describeDot(a, b), nil, describeDot(b, a)})
 }
 
 // describeRelation says how the vectors of two versions relate, and what the run has recorded about
@@ -160,7 +180,7 @@ func (c *keyChart) describeFaultyVector(v comparedVersion) string {
 	if len(dropped) == 0 {
 		return ""
 	}
-	return "Truncation has dropped " + c.name(dropped[0]) + "'s counter: " + v.label + " was sent as " + c.formatBareVector(sent) + "."
+	return "Truncation has dropped " + c.name(dropped[0]) + "'s counter: " + v.label + " was sent as " + c.formatVector(sent, false) + "."
 }
 
 // sentVector returns the vector with which the coordinator sent v to the replicas. If the history has no record of
@@ -172,11 +192,6 @@ func (c *keyChart) sentVector(v comparedVersion) version.Vector {
 	return v.clock
 }
 
-// formatBareVector formats a vector without node names and without stars on its counters: "[2 0 1]".
-func (c *keyChart) formatBareVector(v version.Vector) string {
-	return c.formatVector(v, nil, false)
-}
-
 // describeAncestry says that one version descends from the other, which means that the causal context of its put
 // covers the other. Failing that, it says why b does not descend from a although its writer had seen a. It returns
 // "" if neither applies.
@@ -186,7 +201,7 @@ func (c *keyChart) describeAncestry(a, b comparedVersion, sightOfA sight) string
 	writerSawA := sightOfA == seen
 
 	// The vectors on the screen can hide the ancestry, because they may be truncated or shared by siblings.
-	countersShowAncestry := b.clock.Descends(a.clock)
+	countersShowAncestry := b.bracket.Descends(a.clock)
 
 	switch {
 	case bCoversA && writerSawA && countersShowAncestry:
@@ -212,19 +227,19 @@ func describeConcurrency(a, b comparedVersion, sightOfA sight) string {
 	}
 
 	switch {
+	case a.skipsWrite() || b.skipsWrite(): // as with [1 0] and [0 0]+A:2
+		return "Neither bracket covers the other version."
 	case a.clock.Concurrent(b.clock): // as with [1 0] and [0 1]
 		return "Each is ahead in one counter: " + strings.ToLower(reason) + "."
-	case a.skipsWrite() || b.skipsWrite(): // as with [1 0] and [2* 0], where write 2 does not include write 1
-		return reason + ": * skips a write."
 	case a.isShared || b.isShared: // the replica stores a single vector, such as [1 1], for all siblings
 		return reason + ", but one vector covers both."
 	}
 	return reason + "."
 }
 
-// skipsWrite reports whether v's causal history has a gap, which the chart marks with a star. For example, [2* 0]
-// includes a coordinator's second write but skips the first, which the client had not seen.
-func (v comparedVersion) skipsWrite() bool { return len(v.stars) > 0 }
+// skipsWrite reports whether v's causal history has a gap. For example, [0 0]+A:2 is a coordinator's second write,
+// whose client had not seen the first.
+func (v comparedVersion) skipsWrite() bool { return len(v.dots) > 0 }
 
 // describeDecision returns the caption for a replica's choice between the version that it held and a version that
 // arrived, such as "Newer: soup replaces tea."
@@ -292,8 +307,8 @@ func areVisiblyConcurrent(a, b comparedVersion) bool {
 		return true
 	}
 
-	// [2 0] looks newer than [1 0]. But if write 2 was made without seeing write 1, the chart shows it with a
-	// star, as [2* 0], which tells the user that the higher counter implies no order.
+	// [2 0] looks newer than [1 0]. But if write 2 was made without seeing write 1, the chart shows it as
+	// [0 0]+A:2, whose bracket does not cover write 1.
 	if a.skipsWrite() || b.skipsWrite() {
 		return true
 	}

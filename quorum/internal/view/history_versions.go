@@ -99,7 +99,7 @@ func (c *keyChart) listVectorForms(v *evidence.WrittenVersion) (forms chart.Form
 	}
 
 	for _, withNames := range []bool{true, false} {
-		vector := c.formatVector(v.Vector(), v.Starred, withNames)
+		vector := c.formatVersion(v, withNames)
 		forms = append(forms, chart.Say(chart.Plain, timestamp+vector))
 	}
 	return forms
@@ -220,12 +220,23 @@ func (c *keyChart) heldBy(id engine.NodeID) (versions []*evidence.WrittenVersion
 	return versions
 }
 
-// formatVector returns a vector as [A:2 B:0 C:1*], or without names as [2 0 1*]. A sparse one is always [A:2 C:1*].
-func (c *keyChart) formatVector(v version.Vector, starred []engine.NodeID, named bool) string {
+// formatVersion returns the vector of a version, followed by any dot: [A:2 B:0 C:0]+C:2, or without names [2 0 0]+C:2.
+func (c *keyChart) formatVersion(v *evidence.WrittenVersion, named bool) string {
+	bracket, dots := v.Notation()
+	return c.formatVector(bracket, named) + c.formatDots(dots)
+}
+
+// formatDots returns the dots that follow a bracket, such as "+C:2".
+func (c *keyChart) formatDots(dots []version.Dot) string {
+	return prose.JoinFunc(dots, "", func(d version.Dot) string { return "+" + c.name(d.Node) + ":" + strconv.Itoa(d.Count) })
+}
+
+// formatVector returns a vector as [A:2 B:0 C:1], or without names as [2 0 1]. A sparse one is always [A:2 C:1].
+func (c *keyChart) formatVector(v version.Vector, named bool) string {
 	writers := c.listWriters(v)
 	counters := make([]string, len(writers))
 	for i, id := range writers {
-		counters[i] = formatCounter(v, starred, id)
+		counters[i] = strconv.Itoa(v.At(id))
 		if named || c.HasSparseVectors() {
 			counters[i] = c.name(id) + ":" + counters[i]
 		}
@@ -237,13 +248,6 @@ func (c *keyChart) formatVector(v version.Vector, starred []engine.NodeID, named
 func (c *keyChart) listWriters(v version.Vector) []engine.NodeID {
 	writers := slices.Concat(c.Writers, c.lineage.NewIdentities)
 	return slices.DeleteFunc(writers, func(id engine.NodeID) bool { return c.HasSparseVectors() && v.At(id) == 0 })
-}
-
-func formatCounter(v version.Vector, starred []engine.NodeID, id engine.NodeID) string {
-	if slices.Contains(starred, id) {
-		return strconv.Itoa(v.At(id)) + "*"
-	}
-	return strconv.Itoa(v.At(id))
 }
 
 // judgeVersions names the latest write that was lost, and says why.
@@ -294,7 +298,7 @@ func (c *keyChart) noteForgetting() []chart.Forms {
 		for _, v := range versions {
 			all = all.Merge(v.Vector())
 		}
-		stores := c.name(id) + " stores only " + c.formatVector(o.Clock, nil, false)
+		stores := c.name(id) + " stores only " + c.formatVector(o.Clock, false)
 		var what, why string
 		switch {
 		case len(versions) == 0:
@@ -304,7 +308,7 @@ func (c *keyChart) noteForgetting() []chart.Forms {
 		case c.Truncate > 0 && !o.Clock.Descends(all):
 			what, why = stores+".", "Truncation has dropped a counter."
 		case c.Scheme == version.Latest && !all.Descends(o.Clock):
-			what, why = c.name(id)+" stores "+c.formatVector(o.Clock, nil, false)+".", "That also covers the dropped writes."
+			what, why = c.name(id)+" stores "+c.formatVector(o.Clock, false)+".", "That also covers the dropped writes."
 		case c.Scheme == version.Vectors && len(versions) > 1:
 			what, why = stores+" for all siblings.", "It has forgotten who had seen what."
 		default:

@@ -86,7 +86,7 @@ func TestScreenShowsWhatIsTrue(t *testing.T) {
 			"call c1 put k x via A; settle; call c2 put k y via A; settle; call c1 delete k; settle; call c2 get k; settle; " +
 				"call c2 delete k; settle; call c1 get k; settle",
 			[]string{
-				"put(k, x) via A returns ok]", "put(k, y) via A returns ok: x, y", "The reply shows x and y as siblings.", "y [2* 0 0]",
+				"put(k, x) via A returns ok]", "put(k, y) via A returns ok: x, y", "The reply shows x and y as siblings.", "y [0 0 0]+A:2",
 				"c1's delete(k) returns ok: a tombstone, y", "get(k) returns a tombstone, y", "c2's delete(k) returns ok]", "returns nothing (a tombstone)",
 			}, nil,
 		},

@@ -34,7 +34,7 @@ func Define(query string, current *engine.Protocol) (definitions []Definition) {
 	if current != nil {
 		own = newSection(append(narrate.ProtocolGlossary(current, current), defineStar(current)...), "")
 	}
-	star := cmp.Or(own.byKey["star"].Word, "star mark") // the store's "star" is the * in a vector
+	star := cmp.Or(own.byKey["star"].Word, "star mark")
 	query = strings.ReplaceAll(ballotName.ReplaceAllString(query, "ballot"), "★", star)
 
 	if d, ok := defineTerm(textsearch.TermKey(query), "", own); ok { // it may contain "in" or "and"
@@ -111,7 +111,6 @@ var otherNames = map[string]string{
 	"decide":             "decided",
 	"concurrent writes":  "concurrent",
 	"virtual node":       "vnode",
-	"star":               "dot",
 	"LOCAL_ONE":          "consistency level",
 	"LOCAL_QUORUM":       "consistency level",
 	"EACH_QUORUM":        "consistency level",

@@ -182,7 +182,7 @@ func (p *Page) nameMessage(m *engine.Message) string {
 			name = l.system.Protocol().Kind(m.Kind).Short
 		}
 		values := prose.FormatEach(body.Chip().Versions, func(v engine.Version) string { return v.Value })
-		return name + " " + prose.List(values)
+		return name + " " + prose.List(strings.Fields(strings.Join(values, " "))) // the vector of all siblings has no value
 	}
 
 	if l.network == nil {

@@ -16,7 +16,7 @@ var captionTerms = []struct{ protocol, state, terms string }{
 		preempted=preempt, promise, promised, propose, proposer, quorum, restart, retry=starts again, value, violated, vote`},
 	{"quorum", "S0", `ack, acknowledged=acknowledge, behind, blocked, clock, concurrent, context, coordinator, copy, counter, data centre, delete=tombstone, descends,
 		detector, digest, diverge, dot, fallback, get, handoff=hand-off, hash, hint, hinted handoff, key, level, LOCAL_ONE, LOCAL_QUORUM,
-		EACH_QUORUM, merge, node, overlap, primaries, put, quorum, read, repair, replica, ring, sibling, sloppy, speculative, stale, star, suspect,
+		EACH_QUORUM, merge, node, overlap, primaries, put, quorum, read, repair, replica, ring, sibling, sloppy, speculative, stale, suspect,
 		timeout, timestamp, tombstone, unknown, value, vector, version, virtual node, vnode, write`},
 }
 
