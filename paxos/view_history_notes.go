@@ -294,6 +294,7 @@ func (t *ballotTable) describeOverlap(winner *attempt, holders set) (long, short
 	quorumsMayBeDisjoint := t.w.System().Lacks(meetingQuorums)
 	if hasLostVote || quorumsMayBeDisjoint {
 		long = fmt.Sprintf("each happens to contain %s.", prose.ListWith(t.names(holders), "or"))
+		short = "each happens to contain a vote."
 	} else {
 		long = fmt.Sprintf("each contains %s, which chose it%s.", prose.ListWith(t.names(voters), "or"), inBallot)
 	}

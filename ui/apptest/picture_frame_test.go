@@ -126,7 +126,7 @@ func TestKeyBarKeepsItsEntriesAt80Columns(t *testing.T) {
 
 func TestLongValueIsWholeIfItsLinkHasRoom(t *testing.T) {
 	p := openPreset(t, 80, 24, "shopping-cart").press("G", "left")
-	p.expect("◂ milk+flour+eggs+bacon", "Database's ok (2 siblings) reaches").expectNot("…")
+	p.expect("◂ milk+flour+eggs+bacon", "Database's ok 2 values [5] reaches").expectNot("…")
 	p.press("left").expect("◀ milk+flour+eggs+bacon")
 }
 

@@ -45,7 +45,7 @@ func (c *cluster) summarize(w *engine.World) []engine.Status {
 		}
 	}
 	if c.disjoint {
-		items = append(items, engine.Status{Text: "quorums need not overlap: may be stale", Short: "no overlap: may be stale", Risk: true})
+		items = append(items, engine.Status{Text: "quorums need not overlap: may be stale", Short: "reads may be stale", Risk: true})
 	}
 	return append(items, c.describeNewest(w)...)
 }

@@ -89,6 +89,7 @@ func (f *frame) checkServer(name, text string) {
 		_, isKnown := f.entryOf(name, m[1])
 		return !isKnown
 	})
+	f.checkIf("card free slot", text, `\bfree\b|no vote[a-z ]*, so `, len(f.supportersOf(name)) >= f.majority())
 	f.checkEach("card tally", title, `(?:votes|promises) ((?:NODE ?)+), needs (\d) more`, func(m []string) bool {
 		want := f.supportersOf(name)
 		return isSameSet(strings.Fields(m[1]), want) && len(want)+number(m[2]) == f.majority()

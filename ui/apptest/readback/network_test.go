@@ -100,6 +100,7 @@ func (f *frame) checkCard(card region) {
 		f.checkPaxosCard(name, text)
 	case f.run.protocol == "quorum":
 		f.checkStoreCard(name, text)
+		f.checkHighlights(name, card.Rectangle)
 	default:
 		f.checkServer(name, text)
 		f.checkLog(name, card.Rectangle)
@@ -133,6 +134,9 @@ func (f *frame) checkLabelText(label region, cards []region, text string, candid
 	if f.run.protocol == "quorum" && !has(text, `siblings|\+\d|…`) {
 		isWhole := func(m message) bool { return has(m.Text, `VALUE`) && isSubset(valuesIn(m.Text), valuesIn(text)) }
 		f.checkIf("label all siblings", text, `VALUE`, slices.ContainsFunc(candidates.from(from).to(to), isWhole))
+	}
+	if f.run.protocol == "quorum" {
+		f.checkLabelSiblings(text, candidates.from(from).to(to))
 	}
 	f.checkEach("label sender", text, `(NODE)'s`, func(m []string) bool { return m[1] == from })
 	f.checkEach("label receiver", text, `to((?:,? NODE)+)`, func(m []string) bool { return strings.Contains(m[1], to) })

@@ -98,7 +98,11 @@ func (r *faultyRun) act() {
 		r.model.Update(tea.KeyPressMsg{Code: tea.KeyRight})
 		return
 	}
+	r.enter(command)
+}
 
+// enter types a command at the prompt.
+func (r *faultyRun) enter(command string) {
 	r.model.Update(tea.KeyPressMsg{Code: ':', Text: ":"})
 	r.model.Update(tea.PasteMsg{Content: command})
 	r.model.Update(tea.KeyPressMsg{Code: tea.KeyEnter})

@@ -91,7 +91,10 @@ func (f *frame) checkVersions() {
 		if !strings.ContainsAny(line, "[=") { // the patterns are slow
 			continue
 		}
-		f.checkEach("vector", line, `(VALUE) +\[([A-F:\d* ]+)\]`, func(m []string) bool {
+		f.checkEach("vector", line, `(VALUE) +\[([A-F:\d ]*)\](\+[A-F]:\d+)?`, func(m []string) bool {
+			if m[3] != "" {
+				return f.isContextAndDot(m[1], m[2], m[3])
+			}
 			isSentWithIt := func(put message) bool {
 				return slices.Equal(valuesIn(put.Text), m[1:2]) && f.countersIn(m[2]) == f.vectorIn(put.Text)
 			}
@@ -104,6 +107,24 @@ func (f *frame) checkVersions() {
 			return slices.Equal(findAll(m[2], `NODE`), f.voters(func(name string) bool { return f.holds(name, m[1]) }))
 		})
 	}
+}
+
+// isContextAndDot reports whether a bracket such as "1 0 0" is the context of the put of a value, and a dot such as "+A:4"
+// is its write, after a gap.
+func (t *truth) isContextAndDot(value, bracket, dot string) bool {
+	record := t.recordOf(value)
+	context := findFirst(record, `\{.*\}`)
+	writer, count := "dev"+fmt.Sprint(dot[1]-'A'+1), number(dot)
+	return t.countersIn(bracket) == t.vectorIn(context) && strings.Contains(remove(record, `\{.*\}`), fmt.Sprintf("%s:%d ", writer, count)) &&
+		counterIn(context, writer) < count-1
+}
+
+// counterIn returns the highest counter of a replica in a text of the engine.
+func counterIn(text, replica string) (count int) {
+	for _, m := range matchAll(text, replica+`:(\d+)`) {
+		count = max(count, number(m[1]))
+	}
+	return count
 }
 
 // shownReply matches "A B: oak" and "B had nothing" on a coordinator's card, with the rest of the line. A narrow card

@@ -224,12 +224,12 @@ func TestLabelBeyondTheWallNamesItsProposer(t *testing.T) {
 	wantText(t, linesOf(r.net.Layout(r.view(), 100, 17), "A3"), "P1's Prepare 1.P1")
 }
 
-func TestBlockedLabelAtACoordinatorKeepsItsValues(t *testing.T) {
+func TestBlockedLabelAtACoordinatorKeepsItsEvidence(t *testing.T) {
 	const header = "protocol: quorum\nparams: n=4 r=2 w=3"
 	r := play(t, header, "call c1 put tram blue via dev1", "deliver c1>dev1", "deliver dev1>dev2", "deliver dev1>dev3", "deliver dev1>dev4",
 		"deliver dev2>dev1", "deliver dev3>dev1", "deliver dev4>dev1", "deliver dev1>c1", "partition dev1 dev3 c1",
 		"call c2 delete tram via dev2", "call c1 put bus pink via dev1", "deliver c2>dev2", "drop dev2>dev3", "deliver c1>dev1")
 	v := r.view()
 	v.Next = parseChoice(t, "drop dev2>dev1")
-	wantText(t, paint(r.net.Layout(v, 120, 28), false).String(), "put tram blue, deleted to dev1")
+	wantText(t, paint(r.net.Layout(v, 120, 28), false).String(), "put tram 2 values [1 1 0 0] to dev1")
 }

@@ -65,28 +65,31 @@ func (t *logColumns) describeTakeover(slots []subject.OpenSlot, count int) (line
 			lines = append(lines, append([]Line{slices.Concat(reports[0], bold(" → "), conclusions[0])}, summaries...))
 		case slot.Highest.Text == "":
 			gaps = append(gaps, bold(number))
-			fills = append(fills, bold(number+" "+cmp.Or(t.displayText(slot.Proposal.Text), "is free")))
+			fills = append(fills, bold(number+" "+t.displayText(slot.Proposal.Text)))
 		default:
 			highest = append(highest, slices.Concat(bold(number+" "), t.formatVote(slot, slot.Highest)))
 			values = append(values, bold(number+" "+t.displayText(slot.Highest.Text)))
 		}
 	}
 
-	long, short := "highest reported: ", "highest: "
-	if slots[0].Proposal.Text == "" { // further promises may change the outcome
-		long, short = "highest so far: ", "so far: "
+	// A slot is free only once a quorum has reported no vote. Until then, further promises may change the outcome.
+	long, short, free := "highest reported: ", "highest: ", " free"
+	ofGaps := []Line{joinAfter("no vote reported, so ", fills), joinAfter("no vote, so ", fills), joinAfter("no vote: ", gaps)}
+	if slices.ContainsFunc(slots, func(s subject.OpenSlot) bool { return s.Proposal.Text == "" }) {
+		long, short, free = "highest so far: ", "so far: ", " without a vote"
+		ofGaps = []Line{joinAfter("no vote so far: ", gaps), joinAfter("none so far: ", gaps)}
 	}
 
 	withBallots, bare, empty := joinAfter(short, highest), joinAfter(short, values), joinAfter("no vote: ", gaps)
 	switch {
 	case highest != nil && gaps != nil && count == 1:
-		dot, free := bold(" · "), bold(itoa(len(gaps))+" free")
-		return [][]Line{{slices.Concat(withBallots, dot, empty), slices.Concat(bare, dot, empty), slices.Concat(bare, dot, free)}}
+		dot, counted := bold(" · "), bold(itoa(len(gaps))+free)
+		return [][]Line{{slices.Concat(withBallots, dot, empty), slices.Concat(bare, dot, empty), slices.Concat(bare, dot, counted)}}
 	case highest != nil:
 		lines = append(lines, []Line{joinAfter(long, highest), withBallots, bare})
 	}
 	if gaps != nil {
-		lines = append(lines, []Line{joinAfter("no vote reported, so ", fills), joinAfter("no vote, so ", fills), empty})
+		lines = append(lines, ofGaps)
 	}
 	return lines[:min(len(lines), count)]
 }

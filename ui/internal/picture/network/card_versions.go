@@ -146,6 +146,19 @@ func (style versionStyle) layOutKey(key storedKey, width int) (lines []Line) {
 	return lines
 }
 
+// makeRoomForDots leaves the names out of the vectors on some cards of an inner width, if a version with a gap would
+// otherwise need a second line.
+func makeRoomForDots(cards []*content, width int) {
+	isTooWide := func(r row) bool { return r.hasDot && r.format(fullForm, noPadding).Width() > width }
+	if !slices.ContainsFunc(cards, func(c *content) bool { return slices.ContainsFunc(c.rows, isTooWide) }) {
+		return
+	}
+
+	for _, c := range cards {
+		c.rows = c.withVectorsIn(bareForm).rows
+	}
+}
+
 func widest(lines []Line) (width int) {
 	for _, l := range lines {
 		width = max(width, l.Width())

@@ -96,7 +96,17 @@ func (ml *messageLayer) formatLists(list []*messageDraft) (labels []Line) {
 
 	if len(list) <= maxListed {
 		add(ends, func(d *messageDraft) labelForm { return d.look.forms[0] })
-		hasLongEvidence := func(d *messageDraft) bool { // siblings leave out their vectors
+		if slices.ContainsFunc(list, func(d *messageDraft) bool { return d.look.countedForms() != nil }) {
+			for shortness := range maxCountedForms {
+				add(ends, func(d *messageDraft) labelForm {
+					if counted := d.look.countedForms(); counted != nil {
+						return counted[min(shortness, len(counted)-1)]
+					}
+					return d.look.forms[0]
+				})
+			}
+		}
+		hasLongEvidence := func(d *messageDraft) bool { // siblings are never shortened
 			return d.look.hasEvidence && d.look.hasLongParts && d.look.versions <= 1
 		}
 		if slices.ContainsFunc(list[1:], hasLongEvidence) {
@@ -122,7 +132,8 @@ func (ml *messageLayer) formatLists(list []*messageDraft) (labels []Line) {
 		keepsData := form.dataKey == alone.dataKey && (form.wordWidth == alone.wordWidth || (lead.look.hasEvidence && hasOtherEssential))
 		keepsWords := slices.Contains(lead.look.wholeForms(), form)
 		lacksPadding := form.tight && form.hasTwoParts() // formatList restores it to the others
-		if (keepsData || keepsWords) && !form.nameless && !lacksPadding {
+		countsSiblings := slices.Contains(lead.look.countedForms(), form)
+		if (keepsData || keepsWords || countsSiblings) && !form.nameless && !lacksPadding {
 			add(ends, func(d *messageDraft) labelForm {
 				if d.look.fullWording() == lead.look.fullWording() {
 					return form

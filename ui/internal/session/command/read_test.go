@@ -169,6 +169,8 @@ func TestPromptKnowsTheWordsOfTheScreen(t *testing.T) {
 		{"S1", "delay a>c put 1 [1 0 0]", "does delay A>C put c1.1"},
 		{"S1", "drop A>C put 2", "refused no put 2 from A to C"},
 		{"puts", "drop A>C put elm", "does drop A>C put c2.1"},
+		{"puts", "drop A>C put (elm, oak) [2 0 0]", "does drop A>C put c2.1"},
+		{"puts", "drop A>C put 2 values [2 0 0]", "refused write drop A>C put c1.1 or drop A>C put c2.1"},
 		{"puts", "drop A>C put oak", "refused write drop A>C put c1.1 or drop A>C put c2.1"},
 		{"puts", "delay A>C", "refused write delay A>C put c1.1 or delay A>C put c2.1"},
 		{"S1", "kill the coordinator", "refused write crash A"},
