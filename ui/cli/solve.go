@@ -122,17 +122,35 @@ func (a *app) loadProblem(path, kindName string) (problem *notation.Problem, err
 		return nil, readError(name, err)
 	}
 	problem, err = notation.Read(text, kind)
-	if e := (*notation.Error)(nil); errors.As(err, &e) {
-		if e.Line > 0 {
-			name += fmt.Sprint(":", e.Line)
+	if err != nil {
+		return nil, usageError{describeUnreadProblem(name, err)}
+	}
+	return problem, nil
+}
+
+// describeUnreadProblem returns an error for each line of the file that was not read, followed by the advice.
+func describeUnreadProblem(name string, err error) error {
+	locate := func(e *notation.Error) error {
+		if e.Line == 0 {
+			return fmt.Errorf("%s: %s", name, e.Problem)
 		}
+		return fmt.Errorf("%s:%d: %s", name, e.Line, e.Problem)
+	}
+
+	if refusal, ok := errors.AsType[*notation.Refusal](err); ok {
 		var lines []error
-		for line := range strings.SplitSeq(name+": "+e.Problem, "\n") {
+		for _, e := range refusal.Unread {
+			lines = append(lines, locate(e))
+		}
+		for _, line := range refusal.Advice() {
 			lines = append(lines, errors.New(line))
 		}
-		return nil, usageError{errors.Join(lines...)}
+		return errors.Join(lines...)
 	}
-	return problem, err
+	if e, ok := errors.AsType[*notation.Error](err); ok {
+		return locate(e)
+	}
+	return err
 }
 
 // solveProblem prints the answers, and then saves or shows their witness runs.

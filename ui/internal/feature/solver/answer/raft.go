@@ -25,12 +25,11 @@ func (r *Report) solveRaft(st raftlog.State) {
 	fields := &raftFields{}
 	r.fields = fields
 	if st.IsComplete() {
-		safety := st.Safety()
-		fields.Electable, fields.Voters, fields.Safe = verdict.Pick(st.Names(), st.Electable()), map[string][]string{}, &safety.Index
+		fields.Electable, fields.Voters = verdict.Pick(st.Names(), st.Electable()), map[string][]string{}
 		for _, i := range st.Electable() {
 			fields.Voters[st[i].Name] = verdict.Pick(st.Names(), st.Candidacy(i).Voters)
 		}
-		r.Sections = []Section{Election(st), Safety(st)}
+		r.Sections = []Section{Election(st)}
 	} else {
 		r.Sections = []Section{{
 			Question:  "Who can win the next election, and which entries can never be overwritten?",
@@ -38,6 +37,22 @@ func (r *Report) solveRaft(st raftlog.State) {
 			Undecided: true,
 		}}
 	}
+
+	if st.HasOnlyLast() {
+		r.Reading = fmt.Sprintf("the last entries of %s; a majority is %d", prose.Count(len(st), "Raft server", "Raft servers"), st.Majority())
+		fields.Reachable, fields.LogsReachable = verdict.Undecided, verdict.Undecided
+		r.Sections = append(r.Sections, Section{
+			Question:  "Which entries can never be overwritten, and can this state occur?",
+			Answer:    "Not decided: that depends on the earlier entries, which are not given.",
+			Undecided: true,
+		})
+		return
+	}
+	if st.IsComplete() {
+		fields.Safe = new(st.Safety().Index)
+		r.Sections = append(r.Sections, Safety(st))
+	}
+
 	reach := st.Reach()
 	logs := reach
 	if reach.Verdict != verdict.Yes && slices.ContainsFunc(st, isTermOmitted) {

@@ -28,10 +28,13 @@ func (r *Report) solveVectors(s vectors.Set) {
 	fields := vectorFields{Components: s.Components, Concurrent: [][2]string{}, Siblings: s.Siblings(), Merge: s.Merge()}
 	pairs := Section{Question: "How are the versions ordered?",
 		Answer: "One is before another if it is lower in some component, and higher in none. They are concurrent if each is higher somewhere."}
+	if slices.ContainsFunc(s.Versions, vectors.Version.HasGap) {
+		pairs.Answer = "One is before another if the other's bracket covers its bracket and its dot. They are concurrent if neither covers the other."
+	}
 	addIf(&pairs.Conventions, s.Components != nil, "A node that a vector does not name counts as 0.")
 	for i, a := range s.Versions {
 		for _, b := range s.Versions[i+1:] {
-			order := vectors.Compare(a.Vector, b.Vector).Order()
+			order := a.Order(b)
 			fields.Pairs = append(fields.Pairs, pairFields{a.Name, b.Name, order})
 			if order == vectors.Concurrent {
 				fields.Concurrent = append(fields.Concurrent, [2]string{a.Name, b.Name})
@@ -44,6 +47,10 @@ func (r *Report) solveVectors(s vectors.Set) {
 
 // Order explains how two versions are ordered, with the components that decide.
 func Order(s vectors.Set, a, b vectors.Version) string {
+	if a.HasGap() || b.HasGap() {
+		return orderWithGap(s, a, b)
+	}
+
 	list := func(components []int, sign string) string {
 		var words []string
 		for _, i := range components {
@@ -63,13 +70,33 @@ func Order(s vectors.Set, a, b vectors.Version) string {
 	return fmt.Sprintf("%s and %s are equal in every component.", a.Name, b.Name)
 }
 
+// orderWithGap is Order for two versions of which at least one has a dot.
+func orderWithGap(s vectors.Set, a, b vectors.Version) string {
+	describeLack := func(v, other vectors.Version) string {
+		i := v.Uncovered(other)[0]
+		return fmt.Sprintf("the bracket of %s does not cover %s:%d", v.Name, s.Components[i], other.Latest()[i])
+	}
+	switch a.Order(b) {
+	case vectors.Before:
+		return fmt.Sprintf("%s is before %s: the bracket of %[2]s covers all of %[1]s.", a.Name, b.Name)
+	case vectors.After:
+		return fmt.Sprintf("%s is after %s: the bracket of %[1]s covers all of %[2]s.", a.Name, b.Name)
+	case vectors.Concurrent:
+		return fmt.Sprintf("%s and %s are concurrent: %s, and %s.", a.Name, b.Name, describeLack(a, b), describeLack(b, a))
+	}
+	return fmt.Sprintf("%s and %s have the same bracket and dot.", a.Name, b.Name)
+}
+
 // Siblings explains which versions a replica keeps.
 func Siblings(s vectors.Set) Section {
 	section := Section{
 		Question: "Which versions are siblings?",
 		Answer:   prose.List(s.Siblings()) + ": no other version is after them, so a replica keeps them all.",
 	}
-	if slices.ContainsFunc(s.Versions, func(v vectors.Version) bool { return slices.Equal(v.Vector, s.Merge()) }) {
+	isAfterAll := func(v vectors.Version) bool {
+		return !slices.ContainsFunc(s.Versions, func(o vectors.Version) bool { return v.Order(o) == vectors.Before || v.Order(o) == vectors.Concurrent })
+	}
+	if slices.ContainsFunc(s.Versions, isAfterAll) {
 		section.Answer = "There is no conflict: a replica keeps only " + strings.Join(s.Siblings(), " = ") + "."
 	}
 	for i, v := range s.Versions {

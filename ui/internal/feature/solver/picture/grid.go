@@ -30,6 +30,9 @@ type grid struct {
 func drawLogs(st raftlog.State) *Picture {
 	g, terms := grid{corner: "index", names: st.Names()}, []int{}
 	for _, s := range st {
+		if s.HasOnlyLast {
+			continue
+		}
 		terms = append(terms, s.Log...)
 		for len(g.columns) < len(s.Log) {
 			g.columns = append(g.columns, strconv.Itoa(len(g.columns)+1))
@@ -39,16 +42,23 @@ func drawLogs(st raftlog.State) *Picture {
 	terms = slices.Compact(terms)
 	for _, s := range st {
 		var cells network.Line
-		for _, term := range s.Log {
-			cells = append(cells, network.Span{Text: strconv.Itoa(term), Style: hueOf(slices.Index(terms, term))})
-		}
 		remark := notation.FormatStatus(s)
-		if s.Unknown {
+		switch {
+		case s.Unknown:
 			remark = "log not given"
-		} else if len(s.Log) == 0 {
+		case s.HasOnlyLast:
+			remark = strings.TrimSuffix(notation.FormatLastEntry(s.Log)+"; "+remark, "; ")
+		case len(s.Log) == 0:
 			remark = cmp.Or(remark, "empty")
+		default:
+			for _, term := range s.Log {
+				cells = append(cells, network.Span{Text: strconv.Itoa(term), Style: hueOf(slices.Index(terms, term))})
+			}
 		}
 		g.cells, g.remarks = append(g.cells, cells), append(g.remarks, remark)
+	}
+	if len(g.columns) == 0 && st.HasOnlyLast() {
+		g.corner = "server"
 	}
 	return g.draw()
 }
@@ -80,7 +90,8 @@ func drawAcceptors(st acceptors.State) *Picture {
 // drawVectors draws each vector as a row, with a colour for each component.
 func drawVectors(s vectors.Set) *Picture {
 	g := grid{corner: "version", columns: s.Components, remarks: make([]string, len(s.Versions))}
-	for _, v := range s.Versions {
+	for row, v := range s.Versions {
+		g.remarks[row] = s.FormatDot(v)
 		var cells network.Line
 		for i, count := range v.Vector {
 			cells = append(cells, network.Span{Text: strconv.Itoa(count), Style: hueOf(i)})

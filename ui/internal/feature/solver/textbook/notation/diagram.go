@@ -157,7 +157,7 @@ func splitArguments(tokens []string, isLocal bool) (args, rest []string) {
 func (r *diagramReader) finish(p *Problem) error {
 	switch {
 	case len(r.events) == 0:
-		return &Error{Problem: "found no event; expected a line such as " + examples[Clocks]}
+		return &Error{Problem: "found no event; expected a line such as " + quoteExample(Clocks)}
 	case len(r.events) > clocks.MaxEvents || len(r.nodes) > clocks.MaxNodes:
 		return &Error{
 			Problem: fmt.Sprintf("the diagram is too large; expected at most %d processes and %d events", clocks.MaxNodes, clocks.MaxEvents),

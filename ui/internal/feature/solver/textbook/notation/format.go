@@ -39,7 +39,7 @@ func (p *Problem) Format() string {
 	case Vectors:
 		lines = []string{vectorsHeading}
 		for _, v := range p.Vectors.Versions {
-			lines = append(lines, v.Name+": "+p.Vectors.Format(v.Vector))
+			lines = append(lines, v.Name+": "+p.Vectors.Format(v.Vector)+p.Vectors.FormatDot(v))
 		}
 	case Quorum:
 		lines = []string{strings.TrimSpace(fmt.Sprintf("N=%d %s", len(p.Quorum.Names), FormatSizes(p.Quorum)))}
@@ -78,6 +78,11 @@ func FormatStatus(s raftlog.Server) string {
 	return strings.Join(parts, ", ")
 }
 
+// FormatLastEntry returns where a log ends, as in "last term 4, last index 6".
+func FormatLastEntry(log raftlog.Log) string {
+	return fmt.Sprintf("last term %d, last index %d", log.LastTerm(), len(log))
+}
+
 func formatServer(s raftlog.Server) string {
 	name, log := s.Name, strings.Trim(fmt.Sprint(s.Log), "[]")
 	if status := FormatStatus(s); status != "" {
@@ -85,6 +90,8 @@ func formatServer(s raftlog.Server) string {
 	}
 	if s.Unknown {
 		log = "?"
+	} else if s.HasOnlyLast {
+		log = FormatLastEntry(s.Log)
 	} else if log == "" {
 		log = "-"
 	}

@@ -255,7 +255,7 @@ func readTime(token string) (float64, bool) {
 
 func (r *historyReader) finish(p *Problem) error {
 	if len(r.ops) == 0 {
-		return &Error{Problem: "found no operation; expected a line such as " + examples[History]}
+		return &Error{Problem: "found no operation; expected a line such as " + quoteExample(History)}
 	}
 	if err := r.checkOps(); err != nil {
 		return err

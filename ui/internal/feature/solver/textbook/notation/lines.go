@@ -281,8 +281,8 @@ var (
 	fieldName = compile(`(?i)index|applied|^commit|^voted|term$|timeout|quorum|majority|replicas|replication|^[nvq]_?[rw]$|^(?:length|count|total|votes?|entries|chosen|values?|ballots?|rounds?|proposals?|proposers?|learners?|failures|faults)$`)
 )
 
-// checkNames returns an error for a row that is named like a field, or unlike the series of the others.
-func checkNames(rows []line, kind Kind) error {
+// checkNames returns for each row an error if it is named like a field, or unlike the series of the others.
+func checkNames(rows []line) []error {
 	var series []line
 	for _, l := range rows {
 		siblings := slices.DeleteFunc(slices.Clone(rows), func(other line) bool { return !areSiblings(l.name, other.name) })
@@ -290,16 +290,18 @@ func checkNames(rows []line, kind Kind) error {
 			series = siblings
 		}
 	}
-	for _, l := range rows {
+
+	errs := make([]error, len(rows))
+	for i, l := range rows {
 		switch {
 		case fieldName().MatchString(l.name):
-			return l.errorf("'%s' is not the name of a node; expected a row for each node, such as %s", l.name, examples[kind])
+			errs[i] = l.errorf("'%s' is not the name of a node", l.name)
 		case series == nil || l.name == "" || l.hasSiblingIn(series) || roleName().MatchString(l.name):
 		case len(series) > 1 || (!number().MatchString(l.name) && !roleName().MatchString(series[0].name)):
-			return l.errorf("'%s' is not named like %s; if it is a node, name it as the others. %s", l.name, series[0].name, commentAdvice)
+			errs[i] = l.errorf("'%s' is not named like %s; if it is a node, name it as the others", l.name, series[0].name)
 		}
 	}
-	return nil
+	return errs
 }
 
 func (l line) hasBars() bool { return bars().MatchString(l.body) }

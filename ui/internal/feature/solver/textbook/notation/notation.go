@@ -83,17 +83,8 @@ func newReader(k Kind) reader {
 	return &diagramReader{}
 }
 
-// examples has a line of each kind, for error messages.
-var examples = map[Kind]string{
-	Raft:    "'S1: 1 1 2' or 'S2 (term 4): 1'",
-	Paxos:   "'A1: promised 22, accepted (20, x)' or 'A2: -'",
-	History: "'C1: write x 1, 0..10' or 'C1: |--Wx1--|'",
-	Clocks:  "'A: send m1, local, recv m2'",
-	Vectors: "'D1: {A:2, B:1}' or 'a = (2,7,3)'",
-	Quorum:  "'N=5 R=2 W=3' or 'weights: 2 1 1'",
-}
-
-// Read reads a problem of the given kind, or of any kind if that is empty. The error is an *Error.
+// Read reads a problem of the given kind, or of any kind if that is empty. The error is a *Refusal if lines
+// were not read, and otherwise an *Error.
 func Read(src []byte, kind Kind) (*Problem, error) {
 	lines, title, err := splitLines(src)
 	if err != nil {
@@ -109,16 +100,24 @@ func Read(src []byte, kind Kind) (*Problem, error) {
 		kind = cmp.Or(kind, l.kind)
 	}
 
-	p := &Problem{Kind: kind, Title: title}
+	p, err := readProblem(lines, kind)
+	if err != nil {
+		return nil, completeRefusal(lines, kind, p.Kind, err)
+	}
+	p.Title = title
+	return p, nil
+}
+
+// readProblem reads lines as a problem of the given kind, or of the one that it recognises. With an error, the
+// problem has only the kind that was tried, if any.
+func readProblem(lines []line, kind Kind) (p *Problem, err error) {
+	p = &Problem{Kind: kind}
 	if kind == "" {
 		if p.Kind, p.Other, err = recognise(lines); err != nil {
-			return nil, err
+			return p, err
 		}
 	}
-	if err := p.read(lines); err != nil {
-		return nil, err
-	}
-	return p, nil
+	return p, p.read(lines)
 }
 
 // lineReader reads one kind of problem.
@@ -129,25 +128,37 @@ type lineReader interface {
 	finish(p *Problem) error
 }
 
+func newLineReader(kind Kind) lineReader {
+	switch kind {
+	case Vectors:
+		return &vectorReader{}
+	case Quorum:
+		return &sizeReader{}
+	}
+	return &rowReader{reader: newReader(kind), kind: kind}
+}
+
 // read reads the lines as a problem of p's kind.
 func (p *Problem) read(lines []line) error {
-	var r lineReader
-	switch p.Kind {
-	case Vectors:
-		r = &vectorReader{}
-	case Quorum:
-		r = &sizeReader{}
-	default:
-		r = &rowReader{reader: newReader(p.Kind), kind: p.Kind}
-	}
-
-	for _, l := range lines {
-		l = l.withStatus(p.Kind)
-		if err := cmp.Or(r.readLine(l), l.checkSigns(p.Kind), l.checkAside(p.Kind)); err != nil {
-			return err
-		}
+	r := newLineReader(p.Kind)
+	if err := refuse(p.Kind, readLines(r, p.Kind, lines)...); err != nil {
+		return err
 	}
 	return r.finish(p)
+}
+
+// readLines passes every line to r, and returns the error of each, or nil in its place.
+func readLines(r lineReader, kind Kind, lines []line) []error {
+	errs := make([]error, len(lines))
+	for i, l := range lines {
+		l = l.withStatus(kind)
+		err := cmp.Or(r.readLine(l), l.checkSigns(kind))
+		if err != nil && l.isProse() { // the word at which a reader gave up is not the one to change
+			err = l.errProse(l.text)
+		}
+		errs[i] = cmp.Or(err, l.checkAside())
+	}
+	return errs
 }
 
 var sizeLine = compile(`(?i)^\s*(?:(?:(?:nodes|servers|acceptors|cluster size)\s*[:=]|n\s*=)\s*(\d+)|(\d+) (?:nodes|servers|acceptors))\.?$`)
@@ -167,12 +178,12 @@ func (r *rowReader) readLine(l line) error {
 		r.size = &reference{l, size[1] + size[2]}
 	case r.readDirective(l):
 	case size != nil || (l.name == "" && (r.kind != History || !l.hasBars())):
-		return l.errProse(l.text, r.kind)
+		return l.errProse(l.text)
 	case word().MatchString(l.remark) && !isCluster:
-		return l.errorf("'%s' is not part of a name; expected a line such as %s", usertext.Short(l.remark), examples[r.kind])
+		return l.errorf("'%s' is not part of a name", usertext.Short(l.remark))
 	default:
 		if _, err := r.readRow(l); err != nil {
-			return l.errorf("%v; expected a line such as %s", err, nearestExample(r.kind, l))
+			return l.errorf("%v", err)
 		}
 		r.rows = append(r.rows, l)
 	}
@@ -181,37 +192,23 @@ func (r *rowReader) readLine(l line) error {
 
 func (r *rowReader) finish(p *Problem) error {
 	if len(r.rows) == 0 {
-		return &Error{Problem: "found no problem; expected lines such as " + examples[r.kind]}
+		return refuse(r.kind, &Error{Problem: "found no problem"})
 	}
 
-	// "Cluster:" is a title, and "S3:" among S1 and S2 is an empty row.
+	errs := checkNames(r.rows)
 	for i, l := range r.rows {
+		// "Cluster:" is a title, and "S3:" among S1 and S2 is an empty row.
 		isBlank := strings.Trim(l.body, " ,") == "" && !word().MatchString(l.remark)
 		if isBlank && !l.hasSiblingIn(slices.Concat(r.rows[:i], r.rows[i+1:])) {
-			return l.errProse(l.text, r.kind)
+			errs[i] = l.errProse(l.text)
 		}
 	}
-	if err := checkNames(r.rows, r.kind); err != nil {
+	if err := refuse(r.kind, errs...); err != nil {
 		return err
 	}
 
 	p.size = r.size
 	return r.reader.finish(p)
-}
-
-// nearestExample returns lines in the notation that is closest to that of a row.
-func nearestExample(kind Kind, l line) string {
-	if kind != Paxos {
-		return examples[kind]
-	}
-	entries, _ := readTrace(l.body)
-	switch {
-	case len(entries) > 0 && entries[0].isShort:
-		return "'A1: p1 a1X reboot p3 a2Y (rejected) a3?'"
-	case needsOrder(entries):
-		return "'A1: prepare(1), accept(1, X), reboot, prepare(2)'"
-	}
-	return "'A1: promised 22, accepted (20, x)', 'A2: -', 'A3: ?' or, for messages, 'A1: p1 a1X'"
 }
 
 // findRows returns the lines that can be read as rows of a kind.

@@ -2,7 +2,6 @@ package notation_test
 
 import (
 	"errors"
-	"slices"
 	"strings"
 	"testing"
 
@@ -41,10 +40,16 @@ var spellingsOf = map[string][]string{
 	},
 	"Leader (leader, term 8): 1 4¶a: 1¶b: 1 4 7": {"Leader for term 8: 1 4¶(a) 1¶(b) 1 4 7"},
 	"leader (leader, term 3): 1 3¶F1: 1 2¶F2: 1": {"log index 1 2 3¶leader for term 3  1 3¶followers  1 2¶  1", "leader for term 3: 1 3¶  1 2¶followers¶  1", "leader for term 3: 1 3¶Followers:¶1 2¶1"},
-	"alice: 1 2¶bob: -":                          {"alice: 1 2¶bob: empty"},
-	"Server 1: 1¶Server 2 (down): 1":             {"Server 1: 1¶Server 2: 1¶down: server 2"},
-	"S1: 1 1 3¶S2: 1 1 3 4":                      {"    3 4¶S1: 3¶S2: 3 4"},
-	"S1: 1¶S2: 2¶S3: ?":                          {"S1: 1¶S2: 2¶servers: 3", "3 servers¶S1: 1¶S2: 2"},
+	"S1 (term 5): last term 3, last index 2¶S2: last term 2, last index 500¶S3: -": {
+		"S1: currentTerm=5, lastLogTerm=3, lastLogIndex=2¶S2: lastLogIndex=500, lastLogTerm=2¶S3: lastLogIndex=0, lastLogTerm=0",
+		"S1 (term 5): (term 3, index 2)¶S2: last entry (index 500, term 2)¶S3: empty",
+		"S1: {term: 5, lastTerm: 3, length: 2}¶S2: last term 2, index 500¶S3: -",
+		"| Server | Current term | Last log index | Last log term |¶| S1 | 5 | 2 | 3 |¶| S2 | | 500 | 2 |¶| S3 | | 0 | 0 |",
+	},
+	"alice: 1 2¶bob: -":              {"alice: 1 2¶bob: empty"},
+	"Server 1: 1¶Server 2 (down): 1": {"Server 1: 1¶Server 2: 1¶down: server 2"},
+	"S1: 1 1 3¶S2: 1 1 3 4":          {"    3 4¶S1: 3¶S2: 3 4"},
+	"S1: 1¶S2: 2¶S3: ?":              {"S1: 1¶S2: 2¶servers: 3", "3 servers¶S1: 1¶S2: 2"},
 
 	"A1: promised 22, accepted (20, x)¶A2: accepted nothing¶A3: promised 22, accepted nothing": {
 		"A1: promised 22, accepted (20, x)¶A2: -¶A3: promised 22",
@@ -81,7 +86,8 @@ var spellingsOf = map[string][]string{
 		"A1: promised 5, accepted 'blue' at ballot 3¶A2: promised 5, nothing accepted¶A3: no reply",
 		"acceptors: 3¶A1: promised 5, (3, blue)¶A2: promised 5", "N = 3¶A1: promised 5, (3, blue)¶A2: promised 5",
 	},
-	"Version vectors¶Alice: [A:2 B:1]¶merged: [A:2 B:0]": {"version,A,B¶Alice,2,1¶merged,2,0", "version,A,B,¶Alice,2,1,¶merged,2,0,"},
+	"Version vectors¶Alice: [A:2 B:1]¶merged: [A:2 B:0]":                 {"version,A,B¶Alice,2,1¶merged,2,0", "version,A,B,¶Alice,2,1,¶merged,2,0,"},
+	"Version vectors¶a: [A:2 B':0]¶b: [A:1 B':0]+A:4¶c: [A:0 B':0]+B':2": {"a = {A:1}+A:2, b = {A:1} + A:4, c = {}+B':2"},
 	"N=5 R=3 W=3": {"RF=5, W=QUORUM, R=THREE"},
 	"Version vectors¶D3: [Sx:2 Sy:1 Sz:0]¶D4: [Sx:2 Sy:0 Sz:1]": {
 		"D3: [Sx,2],[Sy,1]¶D4: [Sx,2],[Sz,1]", "D3([Sx,2],[Sy,1])¶D4([Sx,2],[Sz,1])", "D3: [(Sx,2),(Sy,1)]¶D4: [(Sz,1),(Sx,2)]",
@@ -179,37 +185,15 @@ func TestBareNumbersGetNoMeaning(t *testing.T) {
 		"A1: <1,2> x¶A2: <2,1> y¶A3: -", "A1: 5, (3, blue)¶A2: promised 5", "A1: 5, -¶A2: (1, x)", "A1: (5, 3, 7)¶A2: (5, 0, 0)",
 		"A1: (3, 7)¶A2: -", "A1: (1, 7)¶A2: (2, 7)", "A1: 3 7¶A2: 3 7¶A3: -", "S1: (1, 7)¶S2: (2, 7)¶S3: -", "A1: accepted ((1, 2), x)¶A2: -",
 		"S1: prepare(1, 2)¶S2: p1", "S1: [1, 1, 2]¶S2: [1, 2, 2]", "V1: 1 2¶V2: 2 1", "a = {1:1, 2:3}¶b = {1:2, 2:2}", "S1: 1 1 2 (4)¶S2: 1",
-		"S1: lastLogTerm=3, lastLogIndex=2¶S2: lastLogTerm=2, lastLogIndex=5", "A: {lastTerm: 3, length: 2}¶B: {lastTerm: 2, length: 5}",
+		"A: (4, 6)¶B: (3, 8)", "S1: term 3, last index 2¶S2: term 2, last index 5", "S1: currentTerm=3, index=2¶S2: currentTerm=2, index=5",
 		"A: T_max = 6, T_store = 4¶B: T_max = 6, T_store = 5", "S1: t=3, i=2¶S2: t=2, i=5", "C1: write x 1 2 3",
 		"| | A1 | A2 |¶| promised | 2 | 2 |¶| accepted | 1 | 2 |", "| index | S1 | S2 |¶| 1 | 1 | 1 |¶| 2 | 1 | 2 |",
 	} {
 		p, err := notation.Read(expand(input), "")
 		if err == nil {
 			t.Errorf("%s: got\n%swant a refusal", input, p.Format())
-		} else if e := (*notation.Error)(nil); !errors.As(err, &e) || e.Line != 1 || !strings.Contains(e.Problem, "such as '") {
+		} else if e := (*notation.Error)(nil); !errors.As(err, &e) || e.Line != 1 || (!strings.Contains(e.Problem, "such as '") && !errors.As(err, new(*notation.Refusal))) {
 			t.Errorf("%s: got %v, want a refusal of line 1 with an example", input, err)
-		}
-	}
-}
-
-func TestInputWithoutARowGetsAnExampleOfEachKind(t *testing.T) {
-	_, err := notation.Read(expand("# clocks¶p0: u s1 v r2¶p1: r1 w s2"), "")
-	e := (*notation.Error)(nil)
-	if !errors.As(err, &e) || e.Line != 2 || !strings.Contains(e.Problem, "'p0: u s1 v r2'") {
-		t.Fatalf("got %v, want line 2 quoted", err)
-	}
-
-	lines := strings.Split(e.Problem, "\n")[1:]
-	for i, kind := range notation.Kinds() {
-		label, example, _ := strings.Cut(lines[i], "'")
-		example, _, _ = strings.Cut(example, "'")
-		if kind == notation.Vectors {
-			example += "¶D2: {A:1}"
-		} else if kind == notation.Clocks {
-			example += "¶B: send m2"
-		}
-		if p, err := notation.Read(expand(example), ""); err != nil || p.Kind != kind || strings.TrimSpace(label) != string(kind) {
-			t.Errorf("%q: got the error %v or another kind, want a labelled example of %s", lines[i], err, kind)
 		}
 	}
 }
@@ -222,7 +206,7 @@ func TestUnreadableInputNamesTheLineAndTheCause(t *testing.T) {
 	}{
 		{"", 0, "found no problem"},
 		{"S1: p1 p2 rejected a1X¶S2: p1¶S3: p1", 1, "'rejected' is not a message"},
-		{"hello world", 1, "a comment is not read"},
+		{"hello world", 1, "'hello world' is not understood"},
 		{"synod: 1¶protocol: raft¶---", 0, "this is a scenario"},
 		{"S1: 1 1¶S2: 1 x¶S3: 1", 2, "'x' is not a term"},
 		{"S1: 1 1¶S2: 1¶S3: one and then two", 3, "'one' is not a term"},
@@ -245,8 +229,8 @@ func TestUnreadableInputNamesTheLineAndTheCause(t *testing.T) {
 		{"2 servers¶S1: 1¶S2: 1¶S3: 1", 1, "2 servers do not fit"},
 		{"S1: 1 # crashed¶S2: 1", 1, "a comment is not read; write it after an arrow"},
 		{"N=3 R=2 W=2 with sloppy quorums and hinted handoff", 1, "is not understood"},
-		{"S1: p1 a1X timeout p2¶S2: p1", 1, "'timeout' is not a message, 'crash' or 'reboot'; expected a line such as 'A1: p1 a1X"},
-		{"S1: prepare(1), propose(2)", 1, "'propose(2)' is not a message, 'crash' or 'reboot'; expected a line such as 'A1: prepare(1)"},
+		{"S1: p1 a1X timeout p2¶S2: p1", 1, "'timeout' is not a message, 'crash' or 'reboot'"},
+		{"S1: prepare(1), propose(2)", 1, "'propose(2)' is not a message, 'crash' or 'reboot'"},
 		{"version,A,B,C,note¶v1,2,1,0,x¶v2,2,0,1,y", 1, "the column 'note'"},
 		{"acceptor,1,2,3¶A1,1,2,2¶A2,1,,", 1, "not a field of an acceptor"},
 		{"C1: write x 1 at 5¶C2: read x 1 at 7", 1, "is not an operation"},
@@ -255,11 +239,15 @@ func TestUnreadableInputNamesTheLineAndTheCause(t *testing.T) {
 		{"Version vectors¶a = (1,2,3)¶b = (1,2)", 3, "has 2 components"},
 		{"a = (1,2,3)¶b = (1,-2,0)¶c = (1,1,1)", 2, "'b = (1,-2,0)' is not understood"},
 		{"a = (1,2,3) or b = (2,2,3)", 1, "'or b =' is not understood"},
-		{"V1 = (1,2,3) and V2 = (2,2,3)", 1, "'and' is not understood; expected a line such as 'D1: {A:2, B:1}'"},
+		{"V1 = (1,2,3) and V2 = (2,2,3)", 1, "'and' is not understood"},
+		{"a: [1 0]¶b: [0 0]+A:2", 2, "name every counter"},
+		{"a: [1 0 B':1]¶b: [1 0 A':1]", 1, "name every counter"},
+		{"a: [A:1]¶b: [A:2*]", 2, "write the context and the dot"},
+		{"a: [A:1]¶b: [A:2]+A:2", 2, "not a new write"},
 		{"D1: {A:1, A:2}¶D2: {A:1}", 1, "counts A twice"},
 		{"1. P1 prepares ballot 1 at A1 and A2¶2. P2 sends (2, y) to A2 and A3", 1, "is not understood"},
 		{"A1: n=4¶A2: n=2", 1, "not clear what the numbers"},
-		{"Three servers have 1 vote each.¶R = W = 2¶A partition isolates Z. Can a client at Z read?", 1, "such as 'N=5 R=2 W=3'"},
+		{"Three servers have 1 vote each.¶R = W = 2¶A partition isolates Z. Can a client at Z read?", 1, "is not understood"},
 		{"N=3 R=2¶votes = 7", 2, "the votes of each replica"},
 		{"N = 5¶Qr = {1,2}", 2, "'Qr' is not the name of a node"},
 		{"weights: 2 1¶weights: 1 1¶R=2", 2, "expected one list"},
@@ -381,7 +369,7 @@ func TestEmptyVectorCountsAsZeros(t *testing.T) {
 	}
 }
 
-// FuzzRead checks that any input is either refused in one line, or read as a problem of legal size.
+// FuzzRead checks that any input is either refused with a line for each fault, or read as a problem of legal size.
 func FuzzRead(f *testing.F) {
 	for standard, others := range spellingsOf {
 		f.Add(expand(standard))
@@ -389,8 +377,8 @@ func FuzzRead(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, input []byte) {
 		p, err := notation.Read(input, "")
-		if e := (*notation.Error)(nil); err != nil && (!errors.As(err, &e) || !slices.Contains([]int{0, len(notation.Kinds())}, strings.Count(e.Problem, "\n"))) {
-			t.Fatalf("got %#v, want an *Error of one line, alone or with an example of each kind", err)
+		if e := (*notation.Error)(nil); err != nil && (!errors.As(err, &e) || strings.Contains(e.Problem, "\n")) {
+			t.Fatalf("got %#v, want an *Error of one line", err)
 		}
 		if err == nil && (p.Format() == "\n" || len(p.Raft) > 9 || len(p.Paxos.Acceptors) > 9 || len(p.History.Ops) > 64) {
 			t.Fatalf("got %+v, want a problem within the limits", p)

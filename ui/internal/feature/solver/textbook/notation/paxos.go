@@ -45,6 +45,7 @@ var (
 	otherWord      = compile(`^\p{Ll}{2,}$`)
 	spacedPast     = compile(`(?i)^\pL+ed `)
 	acceptorName   = compile(`(?i)^(?:a|acc|acceptor) ?\d+$`)
+	numberPair     = compile(`[(<]\s*\d+\s*,\s*\pL?\d+\s*[)>]`)
 	tupleOrNone    = compile(`^\s*(?:\([^(),]*(?:,[^(),]*){1,2}\)[\s,;.]*|-|nil|none)?\s*$`)
 )
 
@@ -97,6 +98,9 @@ func (r *paxosReader) readRow(l line) (isEvidence bool, err error) {
 		err = errUnreadable("a message, 'crash' or 'reboot'", unread)
 	case (row.isTrace || row.isUnknown) && word().MatchString(downWord().ReplaceAllString(l.remark, "")):
 		err = errUnreadable("the status of an acceptor, as 'down' is", l.remark)
+	}
+	if pair := numberPair().FindString(l.body); err != nil && pair != "" {
+		err = fmt.Errorf("it is not clear what '%s' means; write a ballot of two parts as ROUND.PROPOSER", usertext.Short(pair))
 	}
 	r.rows = append(r.rows, row)
 	return isEvidence || (row.isTrace && startsTrace(l.body)), err

@@ -66,7 +66,7 @@ func (r *sizeReader) readLine(l line) error {
 			return err
 		}
 		if m[1] != "" || m[6] != "" {
-			return l.errorf("'%s' is not a size; expected whole numbers, as in %s", usertext.Short(strings.TrimSpace(m[0])), examples[Quorum])
+			return l.errorf("'%s' is not a size; expected whole numbers, as in %s", usertext.Short(strings.TrimSpace(m[0])), quoteExample(Quorum))
 		}
 	}
 	if m := cut(&rest, weightList()); m != nil {
@@ -80,7 +80,7 @@ func (r *sizeReader) readLine(l line) error {
 
 	count := cut(&rest, replicaCount())
 	if word().MatchString(conjunction().ReplaceAllString(rest, "")) {
-		return l.errProse(l.text, Quorum)
+		return l.errProse(l.text)
 	}
 	if count != nil {
 		return r.set(0, reference{l, count[1]})
@@ -118,7 +118,7 @@ func (r *sizeReader) readReplicas(s *quorums.Sizes) error {
 	n := r.sizes[0]
 	switch {
 	case n == nil && r.weights == nil:
-		return &Error{Problem: "the number of replicas is missing; expected a line such as " + examples[Quorum]}
+		return &Error{Problem: "the number of replicas is missing; expected a line such as " + quoteExample(Quorum)}
 	case r.weights == nil && (atoi(n.node) < 1 || atoi(n.node) > quorums.MaxNodes):
 		return n.errorf("N = %s is out of range; expected 1 to %d replicas", n.node, quorums.MaxNodes)
 	case r.weights == nil:

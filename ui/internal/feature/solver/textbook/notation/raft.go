@@ -39,7 +39,9 @@ type raftReader struct {
 type raftRow struct {
 	line
 	server  raftlog.Server
+	log     string // the body without the server's status
 	entries []rawEntry
+	last    *lastEntry // in place of the entries, if only that is given
 }
 
 // rawEntry is an entry whose numbers are a term, or a term and an index in either order.
@@ -90,6 +92,10 @@ func atoi(digits string) int {
 func (r *raftReader) readRow(l line) (bool, error) {
 	row := raftRow{line: l, server: raftlog.Server{Name: l.name}}
 	s, remark, body := &row.server, l.remark, markEmptyCells(l.body)
+	var err error
+	if row.last, err = cutLastEntry(&body); err != nil {
+		return false, err
+	}
 	for _, part := range []*string{&remark, &body} {
 		if m := cut(part, currentTerm()); m != nil {
 			if s.HasTerm && s.Term != atoi(m[1]+m[2]) {
@@ -105,13 +111,17 @@ func (r *raftReader) readRow(l line) (bool, error) {
 	if word().MatchString(remark) {
 		return false, errUnreadable("a current term, 'leader' or 'down'", l.remark)
 	}
-	var err error
-	s.Unknown = unknownLog().MatchString(body)
-	if !s.Unknown {
+
+	row.log = body
+	s.Unknown = row.last == nil && unknownLog().MatchString(body)
+	switch {
+	case row.last != nil && word().MatchString(body):
+		err = fmt.Errorf("'%s' is not understood beside a last entry", usertext.Short(word().FindString(body)))
+	case row.last == nil && !s.Unknown:
 		row.entries, err = readEntries(body)
 	}
 	r.rows = append(r.rows, row)
-	return len(row.entries) > 0 || s.HasTerm, err
+	return len(row.entries) > 0 || s.HasTerm || row.last != nil, err
 }
 
 // readEntries reads a list of terms, or of entries in brackets.
@@ -213,7 +223,7 @@ func (r *raftReader) findTermPosition(p *Problem) (int, error) {
 		}
 	}
 	if pairs == nil {
-		return 0, nil
+		return 0, r.checkLonePairs()
 	}
 	for i, row := range r.rows { // a single "(2, 1)" was read as two terms
 		if len(row.entries) == 2 && len(row.entries[0].numbers) == 1 && entryGroup().MatchString(row.body) {
@@ -233,7 +243,7 @@ func (r *raftReader) findTermPosition(p *Problem) (int, error) {
 			return termAt, nil
 		}
 	}
-	return 0, pairs.errorf("neither number of the entries counts 1, 2, 3 as an index does; write only the terms, as in 'S1: 1 1 2'")
+	return 0, refuse(Raft, pairs.errorf("neither number of the entries counts 1, 2, 3 as an index does"))
 }
 
 func (r *raftReader) buildServer(row raftRow, termAt int) (raftlog.Server, error) {
@@ -243,6 +253,10 @@ func (r *raftReader) buildServer(row raftRow, termAt int) (raftlog.Server, error
 	}
 	if !s.Unknown {
 		s.Log, s.Commands = slices.Repeat(raftlog.Log{1}, hidden), make([]string, hidden)
+	}
+	if row.last != nil {
+		s.Log, s.Commands = slices.Repeat(raftlog.Log{row.last.term}, row.last.index), nil
+		s.HasOnlyLast = row.last.index > 0
 	}
 	for _, e := range row.entries {
 		if e.numbers[termAt] == 0 {
@@ -295,6 +309,8 @@ func (r *raftReader) checkServers(st raftlog.State) error {
 			return l.errorf("there are more than %d servers; expected one problem with at most that many", raftlog.MaxServers)
 		case st[i:i+1].HighestTerm() > raftlog.MaxTerm:
 			return l.errorf("%s has a term above %d; separate the entries with spaces, or use smaller terms", s.Name, raftlog.MaxTerm)
+		case s.HasOnlyLast && s.CurrentTerm() < s.Log.LastTerm():
+			return l.errorf("the last entry of %s has a term above its current term, which cannot occur", s.Name)
 		case s.Leads && st.Leader() != i:
 			return l.errorf("%s and %s are both marked as leader; mark only the one with the higher term", st[st.Leader()].Name, s.Name)
 		case s.Leads && (s.Unknown || s.CurrentTerm() == 0):

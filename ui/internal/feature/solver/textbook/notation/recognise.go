@@ -43,12 +43,12 @@ func recognise(lines []line) (kind, other Kind, err error) {
 	isFaultyVectors := !fitsKind && !areNodes && len(v.rows) > 1 && v.isBracketed()
 	switch {
 	case kind == "" && len(v.rows) == 0:
-		return "", "", errNoKind(lines)
+		return "", "", refuseAll(lines)
 	case kind == Raft && !fitsKind && !areNodes && slices.ContainsFunc(lines, hasWordAfterVector): // so that the error names the word
 		return Vectors, "", nil
 	case (!v.covers(rows) && !isFaultyVectors) || isLogs || isVotes:
 		return kind, "", nil
-	case v.isUnmistakable(areNodes, fitsKind):
+	case v.isUnmistakable(areNodes, fitsKind) && !v.mayBeLastEntries():
 		if fitsKind {
 			other = kind
 		}
@@ -56,8 +56,8 @@ func recognise(lines []line) (kind, other Kind, err error) {
 	}
 
 	first := v.rows[0]
-	return "", "", first.errorf("it is not clear what the numbers of '%s' mean; add --kind, or write a line such as "+
-		"'S1: 1 1 2', 'A1: accepted (3, 7)' or 'D1: {A:2, B:1}'", usertext.Short(strings.TrimSpace(first.text)))
+	return "", "", first.errorf("it is not clear what the numbers of '%s' mean; add --kind vectors for vectors, or write a line such as "+
+		"'S1: 1 1 2' for a log, 'S1: last term 4, last index 6' or 'A1: accepted value 7 in ballot 3'", usertext.Short(strings.TrimSpace(first.text)))
 }
 
 // areNamed reports whether at least half of the names of the lines match. The others may be those of directives.
@@ -122,7 +122,7 @@ func (r *vectorReader) isUnmistakable(areNodes, fitOtherKind bool) bool {
 func (k Kind) hasFieldNames(l line) bool {
 	s := l.remark + " " + l.body
 	isPaxos := paxosWord().MatchString(s) || valueField().MatchString(s) || loneBallot().MatchString(s) || startsTrace(l.body)
-	return l.name != "" && ((isPaxos && k != Raft) || currentTerm().MatchString(s) || leaderWord().MatchString(s))
+	return l.name != "" && ((isPaxos && k != Raft) || currentTerm().MatchString(s) || lastTerm().MatchString(s) || leaderWord().MatchString(s))
 }
 
 // recogniseRows returns the kind with a row for each node that explains the most lines, or "".

@@ -35,6 +35,8 @@ func headerPattern(words string) func() *regexp.Regexp { return compile("^(?:" +
 var columns = []column{
 	{headerPattern(`|server|node|acceptor|client|process|replica|site|peer|thread|name|id|version|event`), "", nameRank},
 	{headerPattern(`(?:current)?term`), "term ", fieldRank},
+	{headerPattern(`last(?:log|entry)?term|termof(?:the)?last(?:log)?entry`), "last term ", valueRank},
+	{headerPattern(`last(?:log|entry)?index|indexof(?:the)?last(?:log)?entry|(?:log)?length`), "last index ", valueRank},
 	{headerPattern(`log|logentries|logterms|entries|terms`), "log ", valueRank},
 	{headerPattern(`role|state|status|op|operation|type`), "", fieldRank},
 	{headerPattern(`(?:highest|last|max)?(?:` + promiseWords + `)(?:ballot|proposal|number|seen)?`), "promised ", fieldRank},
@@ -271,7 +273,7 @@ func (t table) classifyColumns() (meanings []column, indexes string, err error) 
 			return nil, "", t.errorf("the column '%s' is not a node like %s; remove it", usertext.Short(odd), cell)
 		case !known:
 			return nil, "", t.errorf(
-				"the column '%s' is not known; remove it, or use headers such as log, term, promised, accepted, value, start, end or vector",
+				"the column '%s' is not known; remove it, or use headers such as log, term, last term, last index, promised, accepted, value, start, end or vector",
 				usertext.Short(cell))
 		}
 		meanings = append(meanings, c)

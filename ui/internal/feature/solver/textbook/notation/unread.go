@@ -1,8 +1,6 @@
 package notation
 
 import (
-	"fmt"
-	"slices"
 	"strings"
 	"unicode"
 
@@ -11,42 +9,29 @@ import (
 
 // This file refuses the text that no reader uses: prose, remarks and stray signs.
 
-// commentAdvice warns that commenting a line out hides what it says.
-const commentAdvice = "Put # before a title or a question, but note that a comment is not read"
-
-// errProse returns the error for words of a line that are not in the notation of a kind.
-func (l line) errProse(words string, kind Kind) error {
-	return l.errorf("'%s' is not understood; expected a line such as %s. %s",
-		usertext.Short(strings.TrimSpace(words)), examples[kind], commentAdvice)
+// errProse returns the error for words of a line that are in no notation.
+func (l line) errProse(words string) error {
+	return l.errorf("'%s' is not understood", usertext.Short(strings.TrimSpace(words)))
 }
 
-// errNoKind returns the error for input that has no row of any kind. It is the only error of several lines.
-func errNoKind(lines []line) error {
-	e := &Error{Problem: "found no problem; expected lines such as:"}
-	if len(lines) > 0 {
-		first := lines[max(0, slices.IndexFunc(lines, func(l line) bool { return l.name == "" }))] // named lines may be events
-		e.Line = first.number
-		e.Problem = fmt.Sprintf("'%s' is not understood. %s. Expected lines such as:",
-			usertext.Short(strings.TrimSpace(first.text)), commentAdvice)
-	}
-	for _, kind := range Kinds() {
-		e.Problem += fmt.Sprintf("\n  %-8s %s", kind, examples[kind])
-	}
-	return e
+// isProse reports whether the line is a sentence that does not begin with a node's name and a colon.
+func (l line) isProse() bool {
+	isNode := !strings.Contains(l.name, " ") || roleName().MatchString(l.name)
+	return isSentence(l.text) && !(isNode && label().MatchString(l.text))
 }
 
 // commonSigns separate and group the words of every kind, and signsOf adds those that one kind reads.
 const commonSigns = ` ,.;:=|_'-()[]{}`
 
 var (
-	signsOf    = map[Kind]string{Raft: "?@/", Paxos: "?@/✓✔✗✘", History: "?", Vectors: "↦", Quorum: "/$"}
+	signsOf    = map[Kind]string{Raft: "?@/", Paxos: "?@/✓✔✗✘", History: "?", Vectors: "↦+*", Quorum: "/$"}
 	angleSigns = compile(`[-=]>|<-|<([^<>=][^<>]*)?>`) // arrows, and pairs of brackets
 )
 
 // checkSigns returns an error for a sign that the reader of a kind would pass over, as in "read x != 1".
 func (l line) checkSigns(kind Kind) error {
 	if strings.Contains(l.text, "..") && kind != History {
-		return l.errorf("the dots leave something out; expected a whole line, such as %s", examples[kind])
+		return l.errorf("the dots leave something out")
 	}
 
 	s := l.text
@@ -55,7 +40,7 @@ func (l line) checkSigns(kind Kind) error {
 	}
 	for _, r := range s {
 		if !unicode.In(r, unicode.L, unicode.M, unicode.N) && !strings.ContainsRune(commonSigns+signsOf[kind], r) {
-			return l.errorf("the sign '%c' is not understood; expected a line such as %s", r, examples[kind])
+			return l.errorf("the sign '%c' is not understood", r)
 		}
 	}
 	return nil
@@ -82,13 +67,13 @@ func (l line) withStatus(kind Kind) line {
 }
 
 // checkAside returns an error for a remark after an arrow that is not a status, and for a status in a comment.
-func (l line) checkAside(kind Kind) error {
+func (l line) checkAside() error {
 	switch {
 	case l.hasStatus && l.isComment():
 		return l.errorf("'%s' looks like a status, but a comment is not read; write it after an arrow, as in '<- crashed'",
 			usertext.Short(l.aside))
 	case !l.hasStatus && !l.isComment():
-		return l.errProse(l.aside, kind)
+		return l.errProse(l.aside)
 	}
 	return nil
 }

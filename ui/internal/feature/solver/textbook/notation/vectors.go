@@ -15,6 +15,7 @@ const componentPattern = `\pL[\pL\pN_']*\s*[,:=]\s*\d+`
 var (
 	arrowsToColons = strings.NewReplacer("->", ": ", "=>", ": ", "↦", ":")
 	numberedNode   = compile(`(^|[\s,;(\[{<])(\d+\s*[:=])`)
+	dotOrIdentity  = compile(`\]\s*\+\s*\pL|':\d`)
 	onePair        = compile(`^[(\[{<]\s*` + componentPattern + `\s*[)\]}>]$`)
 	vectorName     = compile(`^[\s,;]*(?:(\pL[\pL\pN_']*(?: \d+)?(?:\([\pL\pN_']+\))?)\s*[:=]|\(?(\pL(?:\pL?_?\d+)?'?)[).]?)?\s*$`)
 )
@@ -30,7 +31,8 @@ func findVectors(lines []line) *vectorReader {
 	r := &vectorReader{}
 	for _, l := range lines {
 		before := len(r.rows)
-		if err := r.readLine(l); err != nil && !r.hasNamedComponents() {
+		namesWriter := dotOrIdentity().MatchString(l.text)
+		if err := r.readLine(l); err != nil && !r.hasNamedComponents() && !namesWriter {
 			r.rows = r.rows[:before]
 		}
 	}
@@ -49,6 +51,7 @@ type vectorRow struct {
 	bracket byte  // the opening one, or 0
 	counts  []int // by position, or by index in components
 	isNamed bool
+	dot     vectortext.Counter // of a version with a gap
 }
 
 // span is a stretch of a line.
@@ -106,7 +109,9 @@ func (r *vectorReader) readVector(s string, row vectorRow) (ok bool, err error) 
 		at := i
 		switch {
 		case c.IsStarred:
-			err = row.errorf("a star marks a dot; expected a plain vector")
+			err = row.errorf("a star hides what its writer had seen; write the context and the dot, as in [A:1 B:0]+A:4")
+		case !row.isNamed && (c.Name != "" || row.dot.Name != ""):
+			err = row.errorf("it is not clear which position is whose; name every counter, as in [A:1 B:0]+A:4")
 		case row.isNamed && seen.index(c.Name) != i:
 			err = row.errorf("the vector counts %s twice; expected each node once, without a separate dot", c.Name)
 		case row.isNamed:
@@ -115,8 +120,29 @@ func (r *vectorReader) readVector(s string, row vectorRow) (ok bool, err error) 
 		row.counts = append(row.counts, make([]int, max(0, at+1-len(row.counts)))...)
 		row.counts[at] = c.Count
 	}
+	if row.dot.Name != "" && err == nil {
+		r.components.index(row.dot.Name)
+	}
 	r.rows = append(r.rows, row)
 	return true, err
+}
+
+// toVersion returns a row whose counts are complete. A dot that follows its counter directly leaves no gap.
+func (r *vectorReader) toVersion(row vectorRow) (vectors.Version, error) {
+	v := vectors.Version{Name: row.name, Vector: row.counts}
+	if row.dot.Name == "" {
+		return v, nil
+	}
+
+	switch at := r.components.find(row.dot.Name); {
+	case row.dot.Count <= v.Vector[at] || row.dot.Count > vectors.MaxCount:
+		return v, row.errorf("the dot is not a new write; expected one above the counter of %s, up to %d", row.dot.Name, vectors.MaxCount)
+	case row.dot.Count == v.Vector[at]+1:
+		v.Vector[at]++
+	default:
+		v.Dot = vectors.Dot{Component: at, Count: row.dot.Count}
+	}
+	return v, nil
 }
 
 // readLine reads vectors in brackets, each after its name if it has one, or else a row such as "a: 1 0 2".
@@ -127,14 +153,21 @@ func (r *vectorReader) readLine(l line) error {
 		row := vectorRow{line: l, bracket: s[group.start]}
 		m := vectorName().FindStringSubmatch(s[end:group.start])
 		if m == nil {
-			return l.errProse(s[end:group.start], Vectors)
+			return l.errProse(s[end:group.start])
 		}
 		row.name = m[1] + m[2]
 		if row.name == "" && end > 0 && l.name != "" { // "a: [1, 0] [2, 0]"
 			return l.errorf("%s has several vectors; give each its own name", l.name)
 		}
 
-		isVector, err := r.readVector(s[group.start:group.end], row)
+		// A dot is part of the vector that it follows.
+		rest, dot := vectortext.CutDot(s[group.end-1:])
+		text := s[group.start:group.end]
+		if strings.HasPrefix(strings.TrimSpace(s[group.end:]), "+") && strings.HasSuffix(s, rest[1:]) {
+			row.dot, group.end = dot, len(s)-len(rest[1:])
+		}
+
+		isVector, err := r.readVector(text, row)
 		if err != nil {
 			return err
 		}
@@ -148,8 +181,8 @@ func (r *vectorReader) readLine(l line) error {
 			return err
 		}
 	}
-	if end == 0 || word().MatchString(s[end:]) {
-		return l.errProse(s[end:], Vectors)
+	if end == 0 || word().MatchString(s[end:]) || strings.ContainsAny(s[end:], "+*") {
+		return l.errProse(s[end:])
 	}
 	return nil
 }
@@ -169,7 +202,7 @@ func (l line) normalizeVectorSyntax() string {
 
 func (r *vectorReader) finish(p *Problem) error {
 	if len(r.rows) < 2 {
-		return &Error{Problem: "found fewer than two vectors to compare; expected lines such as " + examples[Vectors]}
+		return &Error{Problem: "found fewer than two vectors to compare; expected lines such as " + quoteExample(Vectors)}
 	}
 	r.fillEmptyVectors()
 
@@ -192,8 +225,12 @@ func (r *vectorReader) finish(p *Problem) error {
 		case row.isNamed:
 			row.counts = append(row.counts, make([]int, len(r.components)-len(row.counts))...)
 		}
-		names = append(names, row.name)
-		p.Vectors.Versions = append(p.Vectors.Versions, vectors.Version{Name: row.name, Vector: row.counts})
+
+		v, err := r.toVersion(row)
+		if err != nil {
+			return err
+		}
+		names, p.Vectors.Versions = append(names, row.name), append(p.Vectors.Versions, v)
 	}
 	p.Vectors.Components = r.components
 	return nil
@@ -208,7 +245,7 @@ func (r *vectorReader) fillEmptyVectors() {
 
 	for i := range r.rows {
 		if row := &r.rows[i]; len(row.counts) == 0 {
-			row.isNamed = false
+			row.isNamed = row.dot.Name != ""
 			row.counts = make([]int, len(r.rows[model].counts))
 		}
 	}

@@ -19,6 +19,8 @@ const (
 	MaxServers = 9
 	MaxEntries = 200
 	MaxTerm    = 900
+	// MaxLastIndex limits a log of which only the last entry is given.
+	MaxLastIndex = 100_000
 )
 
 // Log holds the term of each entry. Log[0] is the entry at index 1.
@@ -66,6 +68,9 @@ type Server struct {
 	Leads    bool // it is the leader of its current term; at most one server is
 	Down     bool
 	Unknown  bool // the problem does not give its log
+	// HasOnlyLast is true if the problem gives only the last entry. Log then has the right length and last term,
+	// which is all that an election compares, and its other entries mean nothing.
+	HasOnlyLast bool
 }
 
 // CurrentTerm returns the given term, or else that of the last entry.
@@ -88,6 +93,11 @@ func (st State) Leader() int { return slices.IndexFunc(st, func(s Server) bool {
 // IsComplete reports whether every log is given.
 func (st State) IsComplete() bool {
 	return !slices.ContainsFunc(st, func(s Server) bool { return s.Unknown })
+}
+
+// HasOnlyLast reports whether only the last entry of some log is given.
+func (st State) HasOnlyLast() bool {
+	return slices.ContainsFunc(st, func(s Server) bool { return s.HasOnlyLast })
 }
 
 // HighestTerm returns the highest term of any server or entry.

@@ -14,10 +14,42 @@ const (
 	MaxCount      = 1_000_000_000
 )
 
-// Version is a named vector.
+// Version is a named vector. One with a gap, such as [A:1 B:0]+A:4, has its context in Vector, and a dot.
 type Version struct {
 	Name   string
 	Vector []int
+	Dot    Dot // the zero value if it has no gap
+}
+
+// Dot is one write: the Count-th of a component.
+type Dot struct{ Component, Count int }
+
+// HasGap reports whether the version has a dot.
+func (v Version) HasGap() bool { return v.Dot.Count > 0 }
+
+// Latest returns the latest write of each component that the version has, in its vector or as its dot.
+func (v Version) Latest() []int {
+	latest := slices.Clone(v.Vector)
+	if v.HasGap() {
+		latest[v.Dot.Component] = v.Dot.Count
+	}
+	return latest
+}
+
+// Uncovered returns the components in which other has a write that the vector of v does not cover.
+func (v Version) Uncovered(other Version) []int { return Compare(v.Vector, other.Latest()).Less }
+
+// Order returns the relation of v to other. A version is after another if its vector covers the other's vector and dot.
+func (v Version) Order(other Version) Order {
+	switch {
+	case v.Dot == other.Dot && slices.Equal(v.Vector, other.Vector):
+		return Equal
+	case v.Uncovered(other) == nil:
+		return After
+	case other.Uncovered(v) == nil:
+		return Before
+	}
+	return Concurrent
 }
 
 // Set holds versions whose vectors have the same length.
@@ -47,6 +79,14 @@ func (s Set) Format(vector []int) string {
 		}
 	}
 	return "[" + strings.Join(words, " ") + "]"
+}
+
+// FormatDot returns the dot of a version, as "+A:4", or "" if it has none. Only named components have dots.
+func (s Set) FormatDot(v Version) string {
+	if !v.HasGap() {
+		return ""
+	}
+	return "+" + s.Components[v.Dot.Component] + ":" + strconv.Itoa(v.Dot.Count)
 }
 
 // Order is the relation of one vector to another. Its value is the name used in JSON.
@@ -90,7 +130,7 @@ func (c Comparison) Order() Order {
 
 // Dominator returns the first version that is after the i-th, or -1.
 func (s Set) Dominator(i int) int {
-	return slices.IndexFunc(s.Versions, func(v Version) bool { return Compare(s.Versions[i].Vector, v.Vector).Order() == Before })
+	return slices.IndexFunc(s.Versions, func(v Version) bool { return s.Versions[i].Order(v) == Before })
 }
 
 // Siblings returns the names of the versions that no other version dominates.
@@ -107,7 +147,7 @@ func (s Set) Siblings() (names []string) {
 func (s Set) Merge() []int {
 	merged := slices.Clone(s.Versions[0].Vector)
 	for _, v := range s.Versions {
-		for i, count := range v.Vector {
+		for i, count := range v.Latest() {
 			merged[i] = max(merged[i], count)
 		}
 	}
