@@ -117,7 +117,7 @@ func TestFinishedLessonGivesWayToTheNext(t *testing.T) {
 	r.tapText("All lessons")
 	r.waitForValue(`[...document.querySelectorAll("[data-lesson] span")].slice(0, 2).map(e => e.textContent)`, "✓,Go on")
 	r.tapText("synod")
-	r.waitForValue(`document.querySelector("#learn span")?.textContent`, "Go on with lesson 2")
+	r.waitForValue(`document.querySelector("#learn span")?.textContent`, "Go on with L2")
 	r.tapText("Learn")
 	r.waitForValue("location.pathname", "/lesson/L2.html")
 

@@ -15,7 +15,6 @@ import (
 
 	lang "synod/engine/script"
 	"synod/presets"
-	"synod/ui/internal/feature/course/tracks"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/picture/diagram"
 	"synod/ui/internal/session"
@@ -176,7 +175,7 @@ func TestLessonPageWorksByTouch(t *testing.T) {
 	for _, id := range []string{"L1", "L2", "L4", "L22"} {
 		r.waitForValue(`document.querySelectorAll("#lessons a[data-lesson]").length`, strconv.Itoa(len(presets.CourseCards())))
 		l, _ := presets.FindLesson(id)
-		r.tapText(tracks.Heading(id, l.Title()))
+		r.tapText(id + " · " + l.Title())
 		r.waitForValue("location.pathname + location.hash", "/lesson/"+id+".html#1")
 		questions, turns := l.Questions(), 0
 		last := r.eval(`document.querySelector("#progress").max`)

@@ -135,7 +135,9 @@ func (s *student) work() string {
 			p.Missed = append(p.Missed, c.Text)
 		}
 		p.Answers[c.Text] = append(slices.DeleteFunc(p.Answers[c.Text], func(text string) bool { return text == a.Text }), a.Text)
-		s.reach(id, number)
+		if c.Seen == p.Place { // an answer to a question that a link has opened moves nothing
+			s.reach(id, number)
+		}
 		return "answer"
 	case c.Kind == cards.YourGo && !p.IsSolved && (id != "L3" || p.Steps == 0): // there, a second move is a dead end
 		return s.move(id, number)

@@ -44,9 +44,19 @@ func (b *builder) lessonFiles() []File {
 	return files
 }
 
-// lessonHeading returns a heading such as "Core 6 of 8 · L12 · N, R and W".
-func lessonHeading(l *presets.Lesson) string {
-	return tracks.Heading(l.ID, narrate.Clean(l.Title()))
+// lessonHeading returns a heading such as "L12 · N, R and W".
+func lessonHeading(l *presets.Lesson) string { return l.ID + " · " + narrate.Clean(l.Title()) }
+
+// formatMarks returns a mark for each lesson in the track of the given one, as HTML. Its own stands out.
+func formatMarks(id string) string {
+	track, ok := tracks.Of(id)
+	if !ok {
+		return ""
+	}
+
+	at := slices.Index(track.Lessons, id)
+	marks := strings.Repeat("<i></i>", at) + `<i class="here"></i>` + strings.Repeat("<i></i>", len(track.Lessons)-at-1)
+	return fmt.Sprintf(`<span id="marks" role="img" aria-label="%s" title="%s">%s</span>`, tracks.Place(id), track.Title, marks)
 }
 
 func (b *builder) writeLessonIndex(out io.Writer) error {
@@ -60,8 +70,8 @@ func (b *builder) writeLessonIndex(out io.Writer) error {
 		for _, l := range lessons {
 			fmt.Fprintf(&list, "<li><a href=\"lesson/%s.html\" data-lesson=\"%[1]s\"><b>%s</b><small>%s</small></a></li>\n",
 				l.ID, html.EscapeString(lessonHeading(&l)), html.EscapeString(narrate.Clean(l.Scenes[0].Script.Head.Summary)))
-			if role := roleplay.Find(tracks.CoreRoleAfter(l.ID)); role != nil && len(b.settings.Scenes) == 0 {
-				fmt.Fprintf(&list, "<li><a href=\"all.html?then=%s#%s\"><b>Decide: %s</b><small>%s</small></a></li>\n",
+			if role := b.findRoundAfter(l.ID); role != nil {
+				fmt.Fprintf(&list, "<li><a href=\"all.html?then=%s#%s\" data-round=\"%[2]s\"><b>Decide: %s</b><small>%s</small></a></li>\n",
 					tracks.After(l.ID), role.Address(), role.Title, role.Summary)
 			}
 		}
@@ -90,12 +100,26 @@ func (b *builder) findSequel(id string) *presets.Lesson {
 	return nil
 }
 
-// listSequels returns each lesson's sequel as an HTML attribute in the form of a query, such as "L1=L2&amp;L2=L3".
+// findRoundAfter returns the role of the round of Decide that the site lists after a lesson, or nil.
+func (b *builder) findRoundAfter(id string) *roleplay.Role {
+	if len(b.settings.Scenes) > 0 {
+		return nil
+	}
+	return roleplay.Find(tracks.CoreRoleAfter(id))
+}
+
+// listSequels returns what follows each lesson and round, as an HTML attribute in the form of a query, such as
+// "L2=L3&amp;L3=be-acceptor&amp;be-acceptor=L4".
 func (b *builder) listSequels() string {
 	sequels := url.Values{}
 	for _, l := range b.lessons {
+		stop := l.ID
+		if role := b.findRoundAfter(l.ID); role != nil {
+			stop = role.Address()
+			sequels.Set(l.ID, stop)
+		}
 		if next := b.findSequel(l.ID); next != nil {
-			sequels.Set(l.ID, next.ID)
+			sequels.Set(stop, next.ID)
 		}
 	}
 	return html.EscapeString(sequels.Encode())
@@ -128,6 +152,6 @@ func firstCardParts(t *cards.Lesson) map[string]string {
 	return map[string]string{
 		"picture": staticPicture(cards.Drawing{Picture: first.Picture, Wide: first.Wide, High: first.High}, t.Shapes, first.Description),
 		"text":    html.EscapeString(first.Text), "at": html.EscapeString(first.At), "cards": fmt.Sprint(len(t.Cards)),
-		"role": tracks.RoleAfter(t.ID), "core role": tracks.CoreRoleAfter(t.ID),
+		"role": tracks.RoleAfter(t.ID), "core role": tracks.CoreRoleAfter(t.ID), "marks": formatMarks(t.ID),
 	}
 }

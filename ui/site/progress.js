@@ -68,5 +68,8 @@ const progress = (() => {
 		return `Review ${total} ${missed ? "missed" : "skipped"} ${noun}`
 	}
 
-	return { course: createStore(loadCourse, saveCourse), openAnswers, describeReview }
+	// The rounds of Decide run in the terminal view, which cannot load from a file, and needs room for letters of 12 pixels.
+	const canPlayRounds = () => location.protocol !== "file:" && innerWidth >= 360 && innerHeight >= 540
+
+	return { course: createStore(loadCourse, saveCourse), openAnswers, describeReview, canPlayRounds }
 })()

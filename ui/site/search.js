@@ -48,18 +48,20 @@
 		results.replaceChildren()
 		status.replaceChildren(text)
 	}
+	const readQuery = () => field.value.replace(/\blesson\s*0*(\d+)/i, "L$1")
 	/** @param {string} text */
-	const normalize = text => text.toLowerCase().match(/[\p{L}\p{Nd}]+/gu)?.join(" ")
-	// hasTitle reports whether the query is the title of an entry. That of a lesson follows its number.
+	const normalize = text => text.toLowerCase().match(/[\p{L}\p{Nd}]+/gu)?.join(" ").replace(/^(an?|the) /, "")
+	// hasTitle reports whether the query is the title of an entry, apart from an article. That of a lesson follows its
+	// number, and either part will do.
 	/** @param {SearchEntry} entry */
-	const hasTitle = ([, , title]) => [title, title.replace(/^.* · /, "")].map(normalize).includes(normalize(field.value))
+	const hasTitle = ([, , title]) => [title, ...title.split(" · ")].map(normalize).includes(normalize(readQuery()))
 	const search = async () => {
 		if (!field.value.trim()) return clear("")
 		if (!results.hasChildNodes()) clear("Searching…")
 		const loaded = await loadIndex().catch(() => clear("The search could not be loaded."))
 		if (!loaded || !field.value.trim()) return
 
-		const found = loaded.find(field.value).map(n => loaded.entries[n]).sort((a, b) => Number(hasTitle(b)) - Number(hasTitle(a)))
+		const found = loaded.find(readQuery()).map(n => loaded.entries[n]).sort((a, b) => Number(hasTitle(b)) - Number(hasTitle(a)))
 		const exactKinds = kinds.filter(kind => found.some(entry => entry[0] === kind && hasTitle(entry)))
 		clear(found.length ? "" : "Nothing matches. Try fewer words.")
 		for (const kind of new Set([...exactKinds, ...kinds])) {

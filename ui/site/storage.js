@@ -34,6 +34,17 @@ const storage = (() => {
 	const removeFile = path => localStorage.removeItem(KEY_PREFIX + path)
 	const newInode = () => Math.floor(Math.random() * 2 ** 50)
 
+	// The progress file has only the lessons. A finished round of Decide has an item, named after its address.
+	const ROUND_PREFIX = "synod round "
+	/** @param {string} address */
+	const isRoundFinished = address => readItem(ROUND_PREFIX + address) !== null
+	/** @param {string} address */
+	const finishRound = address => {
+		try {
+			localStorage.setItem(ROUND_PREFIX + address, "finished")
+		} catch {} // the list then offers it again
+	}
+
 	// Browsers store about five million characters, of which recordings may use half. The short recording of a lesson
 	// holds the student's moves, so it is progress, and is never refused.
 	const RECORDINGS_LIMIT = 2.5e6, LESSON_RECORDING_LIMIT = 50e3
@@ -68,5 +79,8 @@ const storage = (() => {
 		if (confirm(`Delete the oldest ${which} in this browser? Your progress in the course is kept.`)) old.forEach(removeFile)
 	}
 
-	return { COURSE_FILE, readItem, listPaths, readFile, writeFile, removeFile, newInode, mayGrow, findOldRecordings, deleteOldRecordings }
+	return {
+		COURSE_FILE, readItem, listPaths, readFile, writeFile, removeFile, newInode, isRoundFinished, finishRound, mayGrow, findOldRecordings,
+		deleteOldRecordings,
+	}
 })()

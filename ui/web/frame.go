@@ -32,6 +32,8 @@ type Frame struct {
 	// label, and whether it takes a whole line.
 	Buttons string
 	Least   [2]int // the minimum columns and rows
+
+	HasFinishedRound bool // the round of Decide at Address has been played to its end
 }
 
 // Separators in the encoding of a Frame. No cell contains them.
@@ -76,6 +78,7 @@ func (d *screenDiffer) nextFrame(m *tui.Model) (f Frame, changed bool) {
 		Y:         -1,
 		Mouse:     view.MouseMode != 0,
 	}
+	f.HasFinishedRound = m.HasFinishedRound()
 	if at := view.Cursor; at != nil {
 		f.X, f.Y = at.X, at.Y
 	}

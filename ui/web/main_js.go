@@ -8,6 +8,7 @@ import (
 
 	"synod/engine/script"
 	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/widget/keymap"
 	"synod/ui/tui"
 	"synod/ui/web/rest"
 )
@@ -33,7 +34,10 @@ func Main() {
 		o.Offer = append(o.Offer, readScene(scenes.Index(i))...)
 	}
 	o.Site = host.Get("site").String()
-	o.NoRecord = host.Get("isPlayer").Bool()
+	if host.Get("isPlayer").Bool() { // in a page of the manual, Tab moves the focus, and Home is expected to rewind
+		o.NoRecord = true
+		o.Keys = keymap.Overrides{"pane": {"f2"}, "start": {"g", "home"}, "script": {"f4"}}
+	}
 	o.Follows = host.Get("follows").Bool()
 	o.First = o.Offer == nil && !o.Follows && tui.FirstVisit()
 	o.Shell = &tui.Shell{
@@ -48,7 +52,7 @@ func Main() {
 	}
 	p, err := NewPage(o, func(f Frame) {
 		host.Call("draw", f.Rows, f.Colours, f.Title, f.Said, f.Selected, f.Address, f.IsUnsaved,
-			f.X, f.Y, f.Mouse, f.Buttons, f.Least[0], f.Least[1])
+			f.X, f.Y, f.Mouse, f.Buttons, f.Least[0], f.Least[1], f.HasFinishedRound)
 	})
 	if err != nil {
 		host.Call("fail", err.Error())

@@ -20,6 +20,7 @@ import (
 	"synod/docs"
 	"synod/presets"
 	"synod/ui/internal/feature/manual/licenses"
+	"synod/ui/internal/storage/link"
 )
 
 //go:embed style.css
@@ -67,7 +68,9 @@ func pageTitle(text string) string {
 var (
 	manualParser   = parser.New(parser.WithExtensions(extension.NewTableParser()), parser.WithAutoHeadingID())
 	manualRenderer = renderer.New(
-		renderer.WithExtensions(extension.NewTableHTMLRenderer()),
+		renderer.WithExtensions(
+			extension.NewTableHTMLRenderer(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute)), // the policy forbids styles
+		),
 		renderer.WithUnsafe(), // the input is trusted: it is the embedded manual
 	)
 )
@@ -136,11 +139,20 @@ func renderImage(block string, scenes []string) string {
 		step = last[1]
 	}
 
+	address := words[1]
+	if at := slices.Index(words, "--beside"); at >= 0 { // only a link can name the second run
+		p, _ := presets.Find(address)
+		var err error
+		if address, err = (link.Contents{Run: p.Script, Beside: words[at+1]}).Encode(); err != nil {
+			return out
+		}
+	}
+
 	// The style sheet shows one of the frames, and only that one loads. The front page forwards to the scenario's cards.
 	// A page that finds the frame's name saves nothing.
 	player := func(class, page string) string {
 		return fmt.Sprintf(`<iframe name="synod-player" class="%s" loading="lazy" title="%s" src="../%s#%s@%s"></iframe>`,
-			class, alt, page, words[1], step)
+			class, alt, page, address, step)
 	}
 	return out + "<details><summary>Play it here</summary>" + player("terminal", "all.html") + player("cards", "index.html") + "</details>\n"
 }
@@ -181,6 +193,7 @@ func renderPage(title, name, body string) string {
 <script src="../lesson/search.js" defer></script>
 </head>
 <body>
+<a class="skip" href="#content">Skip the menu</a>
 <nav>
 <a class="play" href="../index.html">synod</a>
 <a href="index.html">Contents</a>
@@ -188,7 +201,7 @@ func renderPage(title, name, body string) string {
 <div class="pages">
 %s</div>
 </nav>
-<main>
+<main id="content" tabindex="-1">
 <p id="found" role="status"></p>
 <div id="results"></div>
 %s</main>

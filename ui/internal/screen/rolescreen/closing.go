@@ -16,6 +16,9 @@ func (s *Screen) ContinueWith(announcement string, open keymap.Handler) {
 	s.openSequel = open
 }
 
+// IsFinished reports whether the user has played the round to its end, and not left it early.
+func (s *Screen) IsFinished() bool { return s.isOver && s.round.IsLast() }
+
 // showClosingCard ends the round, and shows its score and the missed rules.
 func (s *Screen) showClosingCard() tea.Cmd {
 	s.Close()

@@ -18,7 +18,7 @@ const cardView = (() => {
 	/** @param {string} tag @param {string} text @param {string} [className] @param {Element} [parent] */
 	const addElement = (tag, text, className = "", parent = box) => {
 		const element = document.createElement(tag)
-		element.textContent = text.replace(/\[(\w+:)?\d[\w:* ]*\]/g, vector => vector.replaceAll(" ", "\u00a0")) // a vector stays on one line
+		element.textContent = text.replace(/\[(\w+'*:)?\d[\w:' ]*\]/g, vector => vector.replaceAll(" ", "\u00a0")) // a vector stays on one line
 		element.className = className
 		parent.append(element)
 		return element
@@ -194,10 +194,11 @@ const cardView = (() => {
 	}
 
 	// A double click acts once: its second click would hit whatever the first has put there. A button of the class "steps"
-	// only turns to the next card, so it takes quick taps, and the clicks of a longer series.
+	// only turns to the next card, so it takes quick taps, and the clicks of a longer series. One with an action stays as it
+	// is, and takes every click.
 	addEventListener("click", e => {
 		const { detail, pointerType, target } = /** @type {PointerEvent} */ (e)
-		const isSeries = target instanceof Element && target.matches(".steps") && (detail > 2 || pointerType === "touch")
+		const isSeries = target instanceof Element && target.matches(".steps") && (detail > 2 || pointerType === "touch" || target.matches("[data-action]"))
 		if (detail < 2 || isSeries) return
 		e.preventDefault()
 		e.stopPropagation()

@@ -156,6 +156,8 @@ func (x *Exercise) Help() {
 		x.hint = withButtonNames(given[len(given)-1])
 		if i := slices.Index(diagram.SortByRow(x.r.Run.Timeline.Cursor().World, x.r.Choices(false)), x.r.Run.Lesson.HintedMove()); i >= 0 {
 			x.hint += fmt.Sprintf(" Choose number %d.", i+1)
+		} else if slices.Contains(x.r.Choices(true), x.r.Run.Lesson.HintedMove()) {
+			x.hint += " You find that under “Let something fail”."
 		}
 		x.r.SavePlace()
 	}
