@@ -5,7 +5,7 @@ import "testing"
 func TestJumpToTheEndOfAPresentedWhatIfSaysThatItEnds(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "basic-paxos", Options{At: "2", Layout: "presenter", NoRecord: true})
 	p.runCommands("crash P1").pressAndWait("G").expect("The what-if ends here. B compares")
-	p.press("B").expect("ith your crash")
+	p.press("B").expect("With the crash") // the class has not caused it
 }
 
 func TestEndOfAWhatIfAfterASkippedStepOffersTheComparison(t *testing.T) {

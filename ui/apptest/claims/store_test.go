@@ -195,7 +195,7 @@ func (o *storeOracle) checkComparison(f *frame) {
 	text, table := c.Summary[0].String(), fmt.Sprint(c.Rows[1:])
 	isCrossed := strings.Contains(table, "<") && strings.Contains(table, ">")
 	if strings.Contains(text, "Concurrent") && !strings.Contains(fmt.Sprint(c.Rows[0]), "incoming") {
-		f.check("concurrent", isCrossed || strings.Contains(table, "*"), "got %s", table)
+		f.check("concurrent", isCrossed || strings.Contains(table, "+"), "got %s", table)
 	}
 	if strings.Contains(text, "No counter") || strings.Contains(text, "Each is ahead") {
 		f.check("counters", isCrossed == strings.Contains(text, "Each is ahead"), "got %s", table)

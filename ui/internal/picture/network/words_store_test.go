@@ -69,7 +69,7 @@ func TestSiblingsCostTheLeadOfAListNoLetters(t *testing.T) {
 	r := play(t, "protocol: quorum", "call c1 put lunch cherry via dev1", "call c2 put lunch banana via dev1", "deliver c1>dev1", "deliver c2>dev1")
 	view := r.view()
 	view.Next = r.last.Parent.World.Flight()[1].Choice(engine.DeliverMsg) // cherry's put to dev2, after c2's request
-	wantText(t, paint(r.net.Layout(view, 80, 17), false).String(), "put cherry [1 0 0], put ▶")
+	wantText(t, paint(r.net.Layout(view, 80, 17), false).String(), "put cherry [1 0 0], put (2) [2 0 0] ▶")
 }
 
 func TestLongKeyAloneAsksForNoWidth(t *testing.T) {
