@@ -140,3 +140,18 @@ func TestNoMessageOrTimerIsOnAWall(t *testing.T) {
 func TestNoRoleIsNamedInTheColumnOfSides(t *testing.T) {
 	openPresetWith(t, 80, 24, "sloppy-quorum", Options{At: "9", NoRecord: true}).expect("✂ side 2").expectNot("CLIENT")
 }
+
+func TestDotStaysInTheTableBesideALongSibling(t *testing.T) {
+	p := openOwnScript(t, `protocol: quorum
+params:
+  clients: 3
+---
+call c1 put cart milk+eggs+ham+tea via dev1
+call c2 put cart jam via dev1
+call c3 put cart fig via dev1
+deliver c1>dev1
+deliver c2>dev1
+deliver c3>dev1
+`)
+	p.stepTo(6).expect("jam [0 0 0]+dev1:2", "fig [0 0 0]+dev1:3", "milk+eggs+ham+tea [   1    0    0]")
+}
