@@ -110,8 +110,8 @@ func (r *vectorReader) readVector(s string, row vectorRow) (ok bool, err error) 
 		switch {
 		case c.IsStarred:
 			err = row.errorf("a star hides what its writer had seen; write the context and the dot, as in [A:1 B:0]+A:4")
-		case !row.isNamed && (c.Name != "" || row.dot.Name != ""):
-			err = row.errorf("it is not clear which position is whose; name every counter, as in [A:1 B:0]+A:4")
+		case !row.isNamed && c.Name != "":
+			err = row.errUnclearPositions()
 		case row.isNamed && seen.index(c.Name) != i:
 			err = row.errorf("the vector counts %s twice; expected each node once, without a separate dot", c.Name)
 		case row.isNamed:
@@ -120,11 +120,30 @@ func (r *vectorReader) readVector(s string, row vectorRow) (ok bool, err error) 
 		row.counts = append(row.counts, make([]int, max(0, at+1-len(row.counts)))...)
 		row.counts[at] = c.Count
 	}
-	if row.dot.Name != "" && err == nil {
+	if row.dot.Name != "" && row.isNamed && err == nil {
 		r.components.index(row.dot.Name)
 	}
 	r.rows = append(r.rows, row)
 	return true, err
+}
+
+func (row vectorRow) errUnclearPositions() error {
+	return row.errorf("it is not clear which position is whose; name every counter, as in [A:1 B:0]+A:4")
+}
+
+// namePositions returns the names of a row's positions, if its dot has one that the store's screen uses. Those are in
+// order: dev1, dev2, dev3 or A, B, C. It returns nil for any other row.
+func (row vectorRow) namePositions() spellings {
+	var numbered, lettered spellings
+	for i := range min(len(row.counts), vectors.MaxComponents) {
+		numbered, lettered = append(numbered, "dev"+strconv.Itoa(i+1)), append(lettered, string(rune('A'+i)))
+	}
+	for _, names := range []spellings{numbered, lettered} {
+		if !row.isNamed && slices.Contains(names, row.dot.Name) {
+			return names
+		}
+	}
+	return nil
 }
 
 // toVersion returns a row whose counts are complete. A dot that follows its counter directly leaves no gap.
@@ -135,6 +154,8 @@ func (r *vectorReader) toVersion(row vectorRow) (vectors.Version, error) {
 	}
 
 	switch at := r.components.find(row.dot.Name); {
+	case at < 0 || at >= len(v.Vector):
+		return v, row.errUnclearPositions()
 	case row.dot.Count <= v.Vector[at] || row.dot.Count > vectors.MaxCount:
 		return v, row.errorf("the dot is not a new write; expected one above the counter of %s, up to %d", row.dot.Name, vectors.MaxCount)
 	case row.dot.Count == v.Vector[at]+1:
@@ -226,6 +247,9 @@ func (r *vectorReader) finish(p *Problem) error {
 			row.counts = append(row.counts, make([]int, len(r.components)-len(row.counts))...)
 		}
 
+		if r.components == nil {
+			r.components = row.namePositions()
+		}
 		v, err := r.toVersion(row)
 		if err != nil {
 			return err
@@ -244,8 +268,8 @@ func (r *vectorReader) fillEmptyVectors() {
 	}
 
 	for i := range r.rows {
-		if row := &r.rows[i]; len(row.counts) == 0 {
-			row.isNamed = row.dot.Name != ""
+		if row := &r.rows[i]; len(row.counts) == 0 && row.dot.Name == "" {
+			row.isNamed = false
 			row.counts = make([]int, len(r.rows[model].counts))
 		}
 	}
