@@ -45,8 +45,8 @@ type propose struct {
 	isRepeat bool // the replica has waited for the decision in vain
 }
 
-func (propose) Kind() string   { return kindPropose }
-func (m propose) Key() string  { return strconv.Itoa(m.slot) }
+func (propose) Kind() string  { return kindPropose }
+func (m propose) Key() string { return strconv.Itoa(m.slot) }
 func (m propose) Text() string {
 	if m.isRepeat {
 		return m.Command.String() + ", again"
