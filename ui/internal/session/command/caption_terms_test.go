@@ -16,7 +16,7 @@ var captionTerms = []struct{ protocol, state, terms string }{
 		preempted=preempt, promise, promised, propose, proposer, quorum, restart, retry=starts again, value, violated, vote`},
 	{"quorum", "S0", `ack, acknowledged=acknowledge, behind, blocked, clock, concurrent, context, coordinator, copy, counter, data centre, delete=tombstone, descends,
 		detector, digest, diverge, dot, fallback, get, handoff=hand-off, hash, hint, hinted handoff, key, level, LOCAL_ONE, LOCAL_QUORUM,
-		EACH_QUORUM, merge, node, overlap, primaries, put, quorum, read, repair, replica, ring, sibling, sloppy, speculative, stale, suspect,
+		merge, node, overlap, primaries, put, quorum, read, repair, replica, ring, sibling, sloppy, speculative, stale, suspect,
 		timeout, timestamp, tombstone, unknown, value, vector, version, virtual node, vnode, write`},
 }
 
@@ -49,5 +49,13 @@ func TestTermsOfTheCaptionsAreDefined(t *testing.T) {
 				t.Errorf("what is %s, in %s: got %+v, want a definition with %q", term, c.protocol, got, want)
 			}
 		}
+	}
+}
+
+// The catalogue is a sample, which has no request at this level.
+func TestLevelForEveryDataCentreIsDefined(t *testing.T) {
+	got := command.Parse("what is each_quorum", openState(t, "S0"), command.Screen)
+	if !strings.Contains(strings.Join(got.Definitions, " "), "EACH_QUORUM") {
+		t.Errorf("got %+v, want a definition of EACH_QUORUM", got)
 	}
 }
