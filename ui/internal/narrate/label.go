@@ -120,13 +120,13 @@ func Fill(s *engine.Step, why engine.Why, template string) string {
 
 // replaceNodeIDs replaces the node IDs in a text about step s by their display names.
 func replaceNodeIDs(s *engine.Step, text string) string {
-	// OnScreen is cheap, but would also replace a stored value that is spelled like an ID.
+	// WithDisplayNames is cheap, but would also replace a stored value that is spelled like an ID.
 	mayContainIDs := WithDisplayNames(s.From.System(), text) != text
 	if !mayContainIDs {
 		return text
 	}
 
-	// OnScreenIn tells the two apart, but needs the state after the step, which is costly to build.
+	// WithDisplayNamesIn tells the two apart, but needs the state after the step, which is costly to build.
 	return WithDisplayNamesIn(s.World(), text)
 }
 
