@@ -225,7 +225,10 @@ func TestLastReturnsToTheSlide(t *testing.T) {
 	quit(c.start("Charlie", "open", "--last"))
 
 	write("== Inserted\n\n== Alpha\n\n== Bravo\n\none-round\n== Reworded\n\n== Delta\n")
-	p = c.start("Reworded", "open", "--last")
+	quit(c.start("Reworded", "open", "--last"))
+
+	c.must(os.WriteFile(list, []byte("# Tuesday\n== Inserted\n\n== Alpha\n\n== Bravo\n\none-round\n== Retitled\n\n== Delta\n"), 0o600))
+	p = c.start("Retitled", "open", "--last")
 	p.send(")").readThrough("Delta")
 	quit(p)
 	if got := quit(c.start("Inserted", "present", list)); strings.Contains(got, mention) {

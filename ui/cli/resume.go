@@ -98,7 +98,7 @@ func (a *app) mentionUnfinishedLecture() {
 
 	stopped, opened := last.Source(), a.screen.shown.Source()
 	isMidway := last.Position().Index < len(stopped.Entries)-1
-	if isMidway && stopped.Title == opened.Title {
+	if isMidway && stopped.IsSameAs(opened) {
 		a.lastWarning = cmp.Or(a.lastWarning, "To continue your last lecture instead, quit and run synod open --last.")
 	}
 }
@@ -142,12 +142,12 @@ func (a *app) restoreSource(r *userdata.Recording) *script.Script {
 }
 
 // restoreLecture continues the account of a lecture, and returns its scenes, or nil. kept is the remembered playlist,
-// which may have edits from the break. If it shares no scene with the lecture, or has another title, the account
+// which may have edits from the break. If it shares no scene with the lecture, or is another playlist, the account
 // supplies the entries.
 func (a *app) restoreLecture(lecture *playlist.Shown, kept []tui.Scene, sharesScene bool) []tui.Scene {
 	ofKept, saved := a.screen.shown, lecture.Source()
 	a.screen.shown = lecture
-	if sharesScene && ofKept.Source().Title == saved.Title {
+	if sharesScene && ofKept.Source().IsSameAs(saved) {
 		lecture.SetSource(ofKept.Source())
 		return kept
 	}

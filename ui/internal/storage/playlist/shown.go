@@ -1,6 +1,7 @@
 package playlist
 
 import (
+	"cmp"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -12,8 +13,14 @@ import (
 // Source is what a playlist says about its scenes.
 type Source struct {
 	Title string
+	File  string // its absolute path, or "" if it has none
 	// Entries has the lines for each scene, without notes. Paths are absolute, so that any playlist can have these lines.
 	Entries []string
+}
+
+// IsSameAs reports whether two sources may be versions of one playlist: they have the same file or the same title.
+func (s Source) IsSameAs(other Source) bool {
+	return s.Title == other.Title || (s.File != "" && s.File == other.File)
 }
 
 // Format returns the text of a playlist with the title and the entries.
@@ -32,6 +39,7 @@ type Shown struct {
 // shownState is the part of Shown that outlasts the process.
 type shownState struct {
 	Title    string        `json:"title"`
+	File     string        `json:"file,omitempty"`
 	Scenes   []*shownScene `json:"scenes"`
 	Position Position      `json:"position"`
 }
@@ -62,7 +70,7 @@ func NewShown(source Source) *Shown {
 
 // Source returns the lecture's playlist.
 func (s *Shown) Source() Source {
-	source := Source{Title: s.state.Title}
+	source := Source{Title: s.state.Title, File: s.state.File}
 	for _, scene := range s.listScenes() {
 		source.Entries = append(source.Entries, scene.Entry)
 	}
@@ -93,7 +101,7 @@ func (s *Shown) SetSource(source Source) {
 		}
 	}
 
-	s.state.Title, s.state.Scenes = source.Title, scenes
+	s.state.Title, s.state.File, s.state.Scenes = source.Title, cmp.Or(source.File, s.state.File), scenes
 	s.isChanged = true
 }
 
