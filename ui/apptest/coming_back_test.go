@@ -53,6 +53,43 @@ func TestResumeKeepsBothVersionsOfANote(t *testing.T) {
 	})
 }
 
+func TestResumeSaysThatAnEditedNoteWasDeleted(t *testing.T) {
+	inEmptyHome(t, func(t *testing.T) {
+		openTalk(t, writtenTalk).press("right", `"`).submit(" Mine.").quit()
+		resumeTalk(t, strings.Replace(writtenTalk, "> Then note901x.\n", "", 1)).expect("no longer has the text at step 1")
+	})
+}
+
+func TestRestoredDraftSaysThatItLacksLaterChanges(t *testing.T) {
+	inEmptyHome(t, func(t *testing.T) {
+		openTalk(t, writtenTalk).press(`"`).submit(" Mine.").quit()
+		openTalk(t, strings.Replace(writtenTalk, "Then note901x.", "Theirs.", 1)).press("r").expect("without the file's later changes")
+	})
+}
+
+func TestNoteOnAWhatIfIsUnsavedOnResumingOnlyIfItWasOnQuitting(t *testing.T) {
+	for _, c := range []struct{ editsScript, saves bool }{{false, false}, {false, true}, {true, false}, {true, true}} {
+		inEmptyHome(t, func(t *testing.T) {
+			p := openTalk(t, writtenTalk).press("right", "right")
+			if c.editsScript {
+				p.press(`"`).submit("On the script.")
+			}
+			p.runCommands("crash A1").press(`"`).submit("On my crash.")
+			if c.saves {
+				p.press("r", "enter").expect("Saved")
+			}
+			p.quit()
+
+			corrected := strings.Replace(readFile(t, "talk.synod"), "Then note901x.", "Theirs.", 1)
+			resumeTalk(t, corrected).expect("On my crash.").repeat(3, "right").quit()
+			resumeTalk(t, corrected).repeat(3, "left").expect("On my crash.").quit()
+			if got := strings.Contains(openTalk(t, corrected).screenText(), "unsaved edits"); got == c.saves {
+				t.Errorf("%+v: the file offers unsaved edits = %v, want %v", c, got, !c.saves)
+			}
+		})
+	}
+}
+
 func TestResumeSaysThatTheStepsHaveChanged(t *testing.T) {
 	inEmptyHome(t, func(t *testing.T) {
 		openTalk(t, writtenTalk).repeat(3, "right").quit()

@@ -16,6 +16,7 @@ import (
 const (
 	msgOtherSteps    = "The script has changed, so the steps of your last run no longer fit it. They are kept as a branch."
 	msgOtherText     = "The file and your unsaved edit have both changed the text at step %d. Both are kept."
+	msgNoText        = "The file no longer has the text at step %d. Your unsaved edit of it is kept."
 	msgOtherQuestion = "The file has another question at step %d now. Yours is still in the last recording."
 )
 
@@ -25,6 +26,11 @@ const (
 	firstEncodingWithEdits   = 11
 	firstEncodingWithRemarks = 12
 )
+
+// IsSaved reports whether a recording is known to have no unsaved edit. The notes on the user's own steps may be in a copy.
+func IsSaved(recording *script.Script) bool {
+	return recording.Head.Encoding >= firstEncodingWithRemarks && !recordsVariant(recording) && !recfile.HasUnsavedEdit(recording)
+}
 
 // editRetaker repeats the edits of a recording, while a retaker repeats its moves.
 type editRetaker struct {
@@ -107,15 +113,19 @@ func (r *editRetaker) retakeEdit(kind script.EntryKind, replaced, edited string)
 
 	if isConflict && r.conflict == "" {
 		format := msgOtherText
-		if kind == script.Ask {
+		switch {
+		case kind == script.Ask:
 			format = msgOtherQuestion
+		case current == "":
+			format = msgNoText
 		}
 		r.conflict = fmt.Sprintf(format, r.session.Timeline.Cursor().Step)
 	}
 }
 
 // mergeTexts returns the current text without the paragraphs that an edit has deleted, and with those that it has added. It
-// reports whether both have replaced the same one. A step has one question, so the current one wins.
+// reports whether one has replaced a paragraph that the other has replaced or deleted.
+// A step has one question, so the current one wins.
 func mergeTexts(kind script.EntryKind, replaced, edited, current string) (merged string, isConflict bool) {
 	switch {
 	case kind == script.Ask && current == "" && edited != replaced:
@@ -132,7 +142,7 @@ func mergeTexts(kind script.EntryKind, replaced, edited, current string) (merged
 	old, own, now := split(replaced), split(edited), split(current)
 
 	deleted, added := without(old, own), without(without(own, old), now)
-	isConflict = len(without(deleted, now)) > 0 && len(without(without(now, old), own)) > 0
+	isConflict = len(without(deleted, now)) > 0 && (len(added) > 0 || len(without(without(now, old), own)) > 0)
 	return strings.Join(append(without(now, deleted), added...), separator), isConflict
 }
 

@@ -57,6 +57,9 @@ func (d *Document) Draft(r Run, opened *script.Script) (*Draft, error) {
 	return &Draft{Document: next, Base: r.History.Saved()}, nil
 }
 
+// IsOutdated reports whether the user's file has changed since the draft was stored. The draft lacks those changes.
+func (dr *Draft) IsOutdated() bool { return errors.Is(dr.Document.inPlaceErr, errDraftOutdated) }
+
 // Script parses the draft's text, which has the user's edits, so that a new run can start from it.
 func (dr *Draft) Script() (*script.Script, error) {
 	return parseScript(dr.Document.Path, dr.Document.source)

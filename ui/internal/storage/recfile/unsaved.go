@@ -87,6 +87,9 @@ func IsAdded(entries []script.Entry, i int) bool {
 	return i > 0 && isUnsaved(entries[i-1]) && entries[i-1].Text == addedEdit
 }
 
+// HasUnsavedEdit reports whether a log marks any edit as unsaved.
+func HasUnsavedEdit(log *script.Script) bool { return slices.ContainsFunc(log.Entries, isUnsaved) }
+
 // HasUnsavedTrim reports whether the user has set or deleted the trim of a log since its script's file was saved.
 func HasUnsavedTrim(log *script.Script) bool {
 	return slices.ContainsFunc(log.Entries, func(e script.Entry) bool { return isUnsaved(e) && IsAppliedTrim(e) })
