@@ -66,6 +66,9 @@ func (c *keyChart) side(v, other *evidence.WrittenVersion, o version.Object) com
 	if side.isShared || side.dots == nil {
 		side.bracket, side.dots = side.clock, nil
 	}
+
+	isTruncated := func(d version.Dot) bool { return !side.clock.Covers(d) } // the replica never got that counter
+	side.bracket = slices.DeleteFunc(slices.Clone(side.bracket), isTruncated)
 	return side
 }
 

@@ -212,9 +212,16 @@ func (o *storeOracle) checkComparison(f *frame) {
 		return
 	}
 	_, vector, _ := strings.Cut(m.Text, "{")
+	counts := map[string]string{}
 	for _, row := range c.Rows[1:] {
-		count := strings.TrimSuffix(row[3].String(), "*")
-		f.check("compared as sent", count == "0" || strings.Contains(vector, row[0].String()+":"+count), "got %s for %s", table, m.Text)
+		if row[0].String() != "dot" {
+			counts[row[0].String()] = row[3].String()
+		} else if writer, count, hasDot := strings.Cut(strings.TrimPrefix(row[3].String(), "+"), ":"); hasDot {
+			counts[writer] = count // the last row; a message's vector includes the dot
+		}
+	}
+	for writer, count := range counts {
+		f.check("compared as sent", count == "0" || strings.Contains(vector, writer+":"+count), "got %s for %s", table, m.Text)
 	}
 }
 
