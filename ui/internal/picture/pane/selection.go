@@ -2,6 +2,7 @@ package pane
 
 import (
 	"cmp"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -124,12 +125,21 @@ func (v *View) describeRow(row *session.NextStep, w, maxW int) string {
 
 	var words shortword.Set
 	words.Add(v.World)
-	short := words.Fit(whole, textwidth.Cells(whole)-excess)
+	short := words.Fit(countSiblings(whole), textwidth.Cells(whole)-excess)
 	text = explain.DescribeChoice(v.World.System(), c, short)
 	if short == whole || textwidth.Cells(text) > maxW {
 		text = explain.DescribeChoice(v.World.System(), c, name)
 	}
 	return narrate.Clean(text)
+}
+
+var listOfSiblings = regexp.MustCompile(`\([^()]+, [^()]+\) \[`)
+
+// countSiblings turns the label "ok (fig, pear) [1 1]" into "ok 2 values [1 1]". Fragments would not tell siblings apart.
+func countSiblings(label string) string {
+	return listOfSiblings.ReplaceAllStringFunc(label, func(list string) string {
+		return strconv.Itoa(strings.Count(list, ", ")+1) + " values ["
+	})
 }
 
 // nameRequiredArgs returns placeholders such as "your key" for what the user has to type. spec may be nil.
