@@ -49,6 +49,7 @@ func (f *Feed) Update(e *Editor, current Stop) (lines string, isWhole bool) {
 	}
 
 	d, isWhole := e.doc, f.doc == nil || f.doc.revision != e.doc.revision
+	isFirst := f.doc == nil
 	f.doc, f.current = d, current
 
 	var visits []*Visit
@@ -57,6 +58,11 @@ func (f *Feed) Update(e *Editor, current Stop) (lines string, isWhole bool) {
 			f.tell(stop)
 		}
 		visits = append(visits, stop.Visits()...)
+	}
+	if isFirst && current.At == e.cursor.At { // a scene that is entered again has steps that the class has seen
+		for _, stop := range e.line[current.At.Step+1 : e.shown] {
+			visits = append(visits, stop.Visits()...)
+		}
 	}
 
 	isWhole = isWhole || slices.ContainsFunc(visits, f.isIncomplete)
