@@ -94,7 +94,8 @@ func (s *Session) CycleEndings(endings []*timeline.Point, by int) (msg string) {
 // Endings returns the last point of each kept ending: all those of a recording, and those of a scenario so far.
 func (s *Session) Endings() []*timeline.Point {
 	hidden := s.History.Unrevealed()
-	if s.revealRecording(); s.History.Unrevealed() != hidden { // every frame asks, and must keep the user's selection
+	s.revealRecording()
+	if s.History.Unrevealed() != hidden { // every frame asks, and must keep the user's selection
 		s.refresh()
 	}
 	return s.History.Endings()
