@@ -70,6 +70,9 @@ func (c cluster) followHints(think time.Duration) (status playbook.Status, moves
 	for range hintNames {
 		c.Lesson.TakeHint()
 	}
+	if c.Lesson.Challenge().ByHand { // the cluster is paused, so thinking uses none of its time
+		think = time.Second
+	}
 	for waited := time.Duration(0); waited < 3*time.Minute; waited += think {
 		if !c.Lesson.Challenge().ByHand {
 			c.Elapse(think)
