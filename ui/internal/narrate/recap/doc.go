@@ -1,6 +1,6 @@
 // Package recap says what has come of a line of steps. It looks only at steps that were taken, so nothing in it is a forecast.
 //
-// [Summarize] returns a run's findings, each with the step that is its evidence. A result is what has gone otherwise than
+// [Summarize] returns a run's findings, each with the step that is its evidence. A result is what has not gone as
 // intended for clients or data. A circumstance, such as a takeover or an outage that is over, is only a reason or a cost.
 // Results come first, and among them safety comes before liveness. Suppose that the primary of GFS crashes during an append:
 //
