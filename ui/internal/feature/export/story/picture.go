@@ -72,7 +72,8 @@ func (e *ending) drawHistory() *history.Picture {
 	}
 
 	first := e.findResponse(shown[0])
-	latest := e.line[min(first.Step+whatif.MaxRequestSteps, e.findHistoryEnd(sequel).Step)] // no table reaches further back
+	end := max(first.Step, e.findHistoryEnd(sequel).Step)         // the worst request comes first, and may be the latest
+	latest := e.line[min(first.Step+whatif.MaxRequestSteps, end)] // no table reaches further back
 	picture := history.OfRequests(first, latest, key, prose.FormatEach(shown, func(op *engine.Op) string { return op.ID }))
 
 	// The text is about the final state, and so are the marks of the rows. The cells say who was down at their time.
