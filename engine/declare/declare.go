@@ -38,6 +38,9 @@ type Display struct {
 	// TraceWrite returns what has become of the value that op writes. It is zero if op is no write, or if the protocol
 	// cannot tell. steps yields the explained steps from op's call up to the state now.
 	TraceWrite func(now *engine.World, op *engine.Op, steps iter.Seq[*engine.Step]) progress.Write
+	// Remedies are the IDs of the rules by which the cluster makes up for a fault, as read repair does. The summary of a run
+	// quotes their captions.
+	Remedies []string
 
 	// Subject returns the service, the links at rest and the keys that the picture shows.
 	Subject func(now *engine.World) subject.Subject

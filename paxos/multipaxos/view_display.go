@@ -19,6 +19,7 @@ func (c *cluster) declareDisplay() *declare.Display {
 		FindSurprise:   c.findSurprise,
 		RemarkOn:       remarkOn,
 		TraceWrite:     c.traceWrite,
+		Remedies:       []string{"executed-before", "exactly-once"},
 		Algorithm:      algorithmText,
 		UsesMajorities: true,
 		LabelWithKey:   c.labelWithKey,

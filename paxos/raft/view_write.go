@@ -31,6 +31,7 @@ func (c *cluster) traceWrite(w *engine.World, op *engine.Op, steps iter.Seq[*eng
 		appender := step.After(step.Taken.To).(server)
 		write = c.traceEntry(w, value, appender.id, appender.log.lastEntryID())
 		if write.Status == progress.Kept {
+			write.Deliveries = countRepeatedDeliveries(w, value)
 			return write
 		}
 	}
@@ -43,6 +44,26 @@ func (c *cluster) traceWrite(w *engine.World, op *engine.Op, steps iter.Seq[*eng
 		return progress.NewWrite(progress.Undecided, value, "still possible")
 	}
 	return write
+}
+
+// countRepeatedDeliveries returns how often consumers have received a message, if that is more often than it may have been
+// published. Otherwise it returns 0.
+func countRepeatedDeliveries(w *engine.World, message string) int {
+	deliveries := len(slices.Collect(w.Facts().With(factDelivered, message)))
+	if deliveries < 2 {
+		return 0
+	}
+
+	published := 0
+	for op := range w.History().Recent() {
+		if op.Name == opPublish && op.Outcome != engine.Failed && writtenValue(op) == message {
+			published++
+		}
+	}
+	if deliveries <= published {
+		return 0
+	}
+	return deliveries
 }
 
 // writtenValue returns the value that op writes unconditionally, or "".

@@ -15,6 +15,7 @@ type Write struct {
 
 	Copies        int  // how many nodes have the value; may be 0 if that is unknown
 	Wanted        int  // how many should; 0 if that is unknown, or if further copies are on their way
+	Deliveries    int  // how often a queue has handed the value out, if that is more often than it was written; else 0
 	IsRepeated    bool // a log has the value more than once
 	IsOverwritten bool // a later timestamp has displaced it on every replica that it has reached
 }

@@ -18,6 +18,7 @@ func (s *Cluster) Display() *declare.Display {
 		FindSurprise: s.findSurprise,
 		RemarkOn:     s.remarkOn,
 		TraceWrite:   s.traceWrite,
+		Remedies:     []string{"repaired", "handoff-arrives", "key-differs"},
 		Subject:      s.describeSubject,
 		Vocabulary:   func(labels string) subject.Vocabulary { return vocabularies[labels] },
 		Store:        &declare.Store{KeyOfMessage: keyOfMessage, PlaceKey: s.placeKey, ValuesRead: listValuesRead},

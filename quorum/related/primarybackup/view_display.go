@@ -11,6 +11,7 @@ func (s *settings) declareDisplay() *declare.Display {
 		Progress:   s.reportProgress,
 		RemarkOn:   s.remarkOn,
 		TraceWrite: s.traceWrite,
+		Remedies:   []string{"lose-member", "alter", "recruit", "re-replicate"},
 		Subject:    s.describeSubject,
 		Vocabulary: s.chooseVocabulary,
 		Roles: map[string]*declare.Role{

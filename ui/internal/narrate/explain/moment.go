@@ -664,6 +664,12 @@ func (f momentFinder) describeRule(rule *engine.Rule, applied engine.Why) Moment
 	return m
 }
 
+// CaptionRule returns the headline of a rule that was applied in the step s, or else what the node did by that rule.
+func CaptionRule(s *engine.Step, applied engine.Why) string {
+	rule := s.From.Protocol().Rule(applied.Rule)
+	return narrate.Fill(s, applied, chooseAlternative(cmp.Or(rule.Headline, rule.Did), singular))
+}
+
 // The indexes of the alternatives in a template such as "{refuses|refuse}".
 const (
 	singular = iota

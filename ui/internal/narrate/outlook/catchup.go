@@ -61,5 +61,10 @@ func DescribeCatchUp(p *timeline.Point) (sentence string, server engine.NodeID) 
 	if lag.Node == "" {
 		return "", ""
 	}
-	return relabel(w, Name(w.System(), lag.Node)+" has caught up on "+lag.Positions+"."), lag.Node
+	return DescribeEndOfLag(w, lag.Node, lag.Lag), lag.Node
+}
+
+// DescribeEndOfLag returns the sentence for a server whose lag is over in w.
+func DescribeEndOfLag(w *engine.World, server engine.NodeID, lag progress.Lag) string {
+	return relabel(w, Name(w.System(), server)+" has caught up on "+lag.Positions+".")
 }

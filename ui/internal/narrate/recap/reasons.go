@@ -40,6 +40,8 @@ func (s Summary) Explain(f Finding) string {
 		if len(f.Request) > 1 {
 			return JoinSentences(s.explainFailure(f), NameNode(w, f.Request[0].Client)+" sent "+f.Subject+" again")
 		}
+	case Redelivery:
+		return s.DescribeRemedies()
 	case OtherChoice:
 		return s.explainDefeat(f.Instead)
 	case Waiting:
@@ -205,7 +207,25 @@ func (s Summary) explainFailure(f Finding) string {
 	if delayedMessage != "" { // the user may have released or dropped it since
 		delayedMessage += " when " + NameNode(w, op.Client) + " timed out"
 	}
-	return cmp.Or(explainSilence(open, op), delayedMessage, describeLackOfQuorum(last.Parent.State(), op, f.Write))
+	return cmp.Or(explainSilence(open, op), delayedMessage, describeLackOfQuorum(last.Parent.State(), op, f.Write), describeCutServer(open, op))
+}
+
+// describeCutServer returns a sentence if the one server that op has asked was cut off from the client or from the leader
+// when op timed out. Otherwise it returns "". open are the steps from its call to its end.
+func describeCutServer(open []*timeline.Point, op *engine.Op) string {
+	call, w := open[0].Explain(), open[len(open)-1].State()
+	if call == nil || len(call.Sent) != 1 || !w.Up(call.Sent[0].To) {
+		return ""
+	}
+
+	server := call.Sent[0].To
+	switch leader := FindLeader(w); {
+	case w.Cut(w.System().HostOf(server), w.System().HostOf(op.Client)):
+		return NameNode(w, server) + " was cut off from " + NameNode(w, op.Client) + " before it could answer"
+	case leader != "" && !w.Connected(server, leader):
+		return NameNode(w, server) + " was cut off from the " + NameOffice(w) + " " + NameNode(w, leader)
+	}
+	return ""
 }
 
 // DescribeStranded returns the sentence which says that a client is cut off from every possible leader, or "".

@@ -22,9 +22,25 @@ func (s Summary) DescribeAdoption() string {
 }
 
 // ExplainTolerance returns who can get a quorum despite a crash or a cut. If none is left, it returns who has got one despite
-// an earlier fault. It may return "".
+// an earlier fault, or else that the leader has stayed. It may return "".
 func (s Summary) ExplainTolerance() string {
-	return cmp.Or(DescribeCapacity(s.End.State()), s.describeRemainingQuorum())
+	return cmp.Or(DescribeCapacity(s.End.State()), s.describeRemainingQuorum(), s.describeSteadyLeader())
+}
+
+// describeSteadyLeader returns a sentence if the leader from before the first partition still leads without another election,
+// and otherwise "".
+func (s Summary) describeSteadyLeader() string {
+	first := slices.IndexFunc(s.line[1:], func(p *timeline.Point) bool { return p.Choice.Verb == engine.PartitionHosts })
+	if first < 0 {
+		return ""
+	}
+
+	before, w := s.line[first].State(), s.End.State()
+	leader := FindLeader(w)
+	if leader == "" || leader != FindLeader(before) || CountElections(w) != CountElections(before) {
+		return ""
+	}
+	return NameNode(w, leader) + " has remained the " + NameOffice(w) + "."
 }
 
 // maxSearchedSteps is how many steps after a fault are searched for a quorum.

@@ -202,7 +202,7 @@ func (a *audit) confirmsRequest(f recap.Finding) bool {
 	}
 
 	isMissed := func(op *engine.Op) bool {
-		isEarlier := op.Name != "get" && op.Args[0] == last.Args[0] && isSuccess(op) && op.HappensBefore(last)
+		isEarlier := op.Name != last.Name && cmp.Or(op.Args...) == last.Args[0] && isSuccess(op) && op.HappensBefore(last)
 		return isEarlier && !slices.Contains(strings.Fields(last.Value), findValue(op))
 	}
 	return endsAt(last, f.At) && slices.ContainsFunc(a.w.History().Ops(), isMissed)
@@ -229,6 +229,8 @@ func (a *audit) confirmsFate(f recap.Finding) bool {
 	switch f.Kind {
 	case recap.Duplicate:
 		return most > 1
+	case recap.Redelivery:
+		return f.Size > 1 && len(slices.Collect(a.w.Facts().With("delivered", value))) == f.Size
 	case recap.Split:
 		return holders > 0 && len(a.w.Cuts()) > 0
 	case recap.Siblings:

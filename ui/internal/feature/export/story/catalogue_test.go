@@ -2,9 +2,13 @@ package story
 
 import (
 	"cmp"
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
+	"synod/engine"
+	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/internal/testenv"
 	"synod/presets"
@@ -25,6 +29,7 @@ type experiment struct {
 	lines        string // as typed in plain mode; the automatic clients are off until "clients on"
 	first        recap.Kind
 	value        string // that the point is about; may be empty
+	reason       string // the ID of a rule that explains the point, and that both summaries quote; may be empty
 }
 
 var catalogue = []experiment{
@@ -193,6 +198,51 @@ var catalogue = []experiment{
 		lines: "play 14; c1 append pear via S1; play 5; crash S2; c1 append fig via S3; play 10",
 		first: recap.Success,
 	},
+	{
+		name: "a member of etcd that is cut off answers a peek", config: "etcd", seed: 3,
+		lines: "play 25; c1 put k oak; play 10; partition S3 c2; c1 put k elm via S2; play 10; c2 peek k via S3; play 8",
+		first: recap.StaleRead,
+	},
+	{
+		name: "a member of etcd answers a peek while the put is open", config: "etcd", seed: 3,
+		lines: "play 25; c1 put k oak; play 10; partition S3 c2; c1 put k elm via S2; c2 peek k via S3; play 10",
+		first: recap.Success,
+	},
+	{
+		name: "a follower of Zab that lags answers a read", config: "zab clients=2", seed: 1,
+		lines: "play 25; c1 write oak; play 15; c1 write elm via p1; step 1; delay p1>p2 proposal; play 4; c2 read via p2; play 3",
+		first: recap.Violation,
+	},
+	{
+		name: "a consumer of RabbitMQ crashes before its ack", config: "rabbitmq", seed: 1,
+		lines: "play 25; c1 publish job; play 10; c2 consume; play 10; crash c2; play 60; c3 consume; play 15",
+		first: recap.Redelivery, value: "job", reason: "consumer-gone",
+	},
+	{
+		name: "the answers to an add are lost for a while", config: "multi-paxos", seed: 1,
+		lines: "play 14; cut S1>c1; c1 add n 5; play 40; heal; play 25; c2 get n; play 15",
+		first: recap.Success, reason: "executed-before",
+	},
+	{
+		name: "a datanode in the pipeline crashes", config: "hdfs", seed: 1,
+		lines: "play 6; c1 append oak; play 12; crash DN2; c1 append elm; play 60; c2 read; play 10",
+		first: recap.Success, reason: "recruit",
+	},
+	{
+		name: "a follower of Kafka crashes", config: "kafka", seed: 1,
+		lines: "play 6; crash R3; c1 append oak; play 50; c2 read; play 10",
+		first: recap.Success, reason: "lose-member",
+	},
+	{
+		name: "the only copy is lost, and a read misses it", config: "quorum r=1 w=1", seed: 1,
+		lines: "partition dev1 c1; c1 put k oak via dev1; play 10; crash dev1 lose=disk; restart dev1; heal; c2 get k at ALL; play 12",
+		first: recap.Violation, value: "ACK-DURABLE",
+	},
+	{
+		name: "a read goes through a replica that has missed the write", config: "quorum", seed: 1,
+		lines: "c1 put k oak; play 10; crash dev3; c1 put k elm via dev1; play 15; restart dev3; c2 get k via dev3; play 15",
+		first: recap.Success, reason: "repaired",
+	},
 }
 
 // perform returns a session in which the user has done the experiment.
@@ -245,6 +295,7 @@ func TestFirstPointLeads(t *testing.T) {
 
 			x.expectLead(t, "B", comparison.Headline, comparison.Lead)
 			x.expectLead(t, "the closing", closing.Headline, closing.Lead)
+			x.expectReason(t, replay, comparison.Reason, closing.Text())
 			if testenv.Pick(false, true) {
 				newOracle(replay, closing).check(t)
 			}
@@ -262,4 +313,40 @@ func (x experiment) expectLead(t *testing.T, summary, headline string, lead reca
 	if first, _ := prose.CutSentence(headline); !strings.Contains(strings.ToLower(first), strings.ToLower(lead.Clause)) {
 		t.Errorf("%s has the headline %q, want %q in its first sentence", summary, headline, lead.Clause)
 	}
+}
+
+// expectReason checks that summaries quote the first step of a run that has applied the experiment's rule, if it names one.
+func (x experiment) expectReason(t *testing.T, run *session.Session, summaries ...string) {
+	t.Helper()
+	if x.reason == "" {
+		return
+	}
+
+	steps := run.Timeline.Cursor().Line()[1:]
+	i := slices.IndexFunc(steps, func(p *timeline.Point) bool {
+		return slices.ContainsFunc(p.Explain().Whys, func(why engine.Why) bool { return why.Rule == x.reason })
+	})
+	for _, text := range summaries {
+		if i < 0 || !strings.Contains(text, fmt.Sprintf("(step %d)", steps[i].Step)) {
+			t.Errorf("got %q, want it to quote the step that applies the rule %s", text, x.reason)
+		}
+	}
+}
+
+func TestRequestThatTimesOutAtACutServerGetsItsReason(t *testing.T) {
+	for want, x := range map[string]experiment{
+		"R1 was cut off from c1":         {config: "kafka", seed: 1, lines: "play 6; cut R1>c1; c1 append oak; play 30"},
+		"p3 was cut off from the leader": {config: "zab", seed: 1, lines: "play 25; partition p3 c1; c1 write elm via p3; play 50; heal; play 30"},
+	} {
+		expectText(t, closeAndCheck(t, x.perform(t)), want, "✓")
+	}
+}
+
+func TestClosingLeadsWithTheLossOfAHealthyLeader(t *testing.T) {
+	const lines = "play 14; c1 append oak; play 10; partition S2; play 40; heal; play 30; c1 append elm; play 30"
+	deposed := Close(openAtEnd(t, experiment{config: "raft", seed: 1, lines: lines}.perform(t)))
+	expectText(t, deposed.Headline, "took over", "✓")
+
+	kept := Close(openAtEnd(t, experiment{config: "raft pre-vote=true", seed: 1, lines: lines}.perform(t)))
+	expectText(t, kept.Text(), "has remained the leader", "took over")
 }

@@ -8,6 +8,8 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/internal/prose"
+	"synod/ui/internal/narrate"
+	"synod/ui/internal/narrate/explain"
 	"synod/ui/internal/narrate/outlook"
 )
 
@@ -65,6 +67,28 @@ func courseClaims() []claim {
 			return !slices.ContainsFunc(splitList(m[2]), isMember) &&
 				slices.ContainsFunc(o.end.Line()[1:], func(p *timeline.Point) bool { return slices.ContainsFunc(p.Explain().Quorums, isNamed) })
 		}},
+		{`(\w+) has remained the [\w ]+\.`, func(o *oracle, m []string) bool {
+			elected := o.w.System().Schema().Elected
+			split := o.faults[slices.IndexFunc(o.faults, func(p *timeline.Point) bool { return p.Choice.Verb == engine.PartitionHosts })]
+			return o.isLeader(m[1]) && o.w.Facts().Count(elected) == split.State().Facts().Count(elected)
+		}},
+		{`(.+) (?:was|were) delivered (?:more than once|` + times + `)\.`, func(o *oracle, m []string) bool {
+			n := len(slices.Collect(o.w.Facts().With("delivered", splitList(m[1])[0])))
+			return n > 1 && (m[2] == "" || number(m[2]) == n)
+		}},
+		{`\w+ has caught up on .+\.`, func(o *oracle, m []string) bool {
+			return slices.ContainsFunc(o.end.Line()[1:], func(p *timeline.Point) bool {
+				sentence, _ := outlook.DescribeCatchUp(p)
+				return sentence == m[0]
+			})
+		}},
+		{`(.+) \(step ([\d,]+)\)\.`, func(o *oracle, m []string) bool {
+			p := o.end.Line()[number(strings.ReplaceAll(m[2], ",", ""))]
+			isQuoted := func(why engine.Why) bool {
+				return strings.HasPrefix(narrate.Clean(explain.CaptionRule(p.Explain(), why)), m[1]+".")
+			}
+			return p.Step >= o.findFirstFault().Step && slices.ContainsFunc(p.Explain().Whys, isQuoted)
+		}},
 		{`(\w+) got the lock that (\w+) had held\.`, func(o *oracle, m []string) bool {
 			hasHeld := func(name string) bool {
 				return slices.ContainsFunc(o.listOps("", engine.OK), func(op *engine.Op) bool { return op.Name == "lock" && o.name(op.Client) == name })
@@ -72,6 +96,12 @@ func courseClaims() []claim {
 			return hasHeld(m[1]) && hasHeld(m[2]) && o.hasLostSession()
 		}},
 	}
+}
+
+// findFirstFault returns the first step that is a fault or a duplicate.
+func (o *oracle) findFirstFault() *timeline.Point {
+	steps := o.end.Line()[1:]
+	return steps[slices.IndexFunc(steps, func(p *timeline.Point) bool { return o.isFault(p) || p.Choice.Verb == engine.DupMsg })]
 }
 
 // findLastValue returns the value of the chosen put of a key that has the highest position in the log, or "".

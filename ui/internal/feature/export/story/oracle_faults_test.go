@@ -197,7 +197,7 @@ func (o *oracle) isHarmed(end *timeline.Point, st recap.Statement) bool {
 	}
 
 	switch other := newOracleAt(o.session, o.closing, end); worst.Kind {
-	case recap.FalseLock, recap.LostWrite, recap.Duplicate, recap.OtherEnd, recap.Handover:
+	case recap.FalseLock, recap.LostWrite, recap.Duplicate, recap.Redelivery, recap.OtherEnd, recap.Handover:
 		return other.isTrue(st.Sentence())
 	case recap.Outage:
 		return other.measureOutages() > 0
@@ -274,7 +274,9 @@ func (o *oracle) replayWith(faults []*timeline.Point, isRedirected bool) *timeli
 			if c.Kind == "append" && slices.ContainsFunc(fork.World().History().Ops(), isAnswered) { // a resend
 				continue
 			}
-			if c.Kind == "transitionToActive" && recap.FindLeader(fork.World()) != "" && o.session.Inputs.AuthorOf(p) != whatif.User {
+			active := recap.FindLeader(fork.World())
+			reachesActive := active != "" && fork.World().Connected(c.From, active)
+			if c.Kind == "transitionToActive" && reachesActive && o.session.Inputs.AuthorOf(p) != whatif.User {
 				continue
 			}
 		}

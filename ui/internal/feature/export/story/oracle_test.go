@@ -388,7 +388,7 @@ func requestClaims() []claim {
 		{`(✓ )?No request failed after the (?:first )?\w+\.`, func(o *oracle, _ []string) bool {
 			return len(o.listFailures()) > 0 && !o.hasStepDuringFailure(func(p *timeline.Point, _ *engine.Op) bool { return p.Step >= o.faults[0].Step })
 		}},
-		{`(No request [^,]+), (?:but|and) ((?:the cluster|some|a message) .+)`, func(o *oracle, m []string) bool {
+		{`(No request [^,]+), (?:but|and) ((?:the [\w ]+ (?:was|changed)|some|a message|\w+ took) .+)`, func(o *oracle, m []string) bool {
 			return o.isTrue(m[1]+".") && o.isTrue(narrate.Capitalize(m[2]))
 		}},
 		{requests + ` have not succeeded(?:, (.+))?\.`, func(o *oracle, m []string) bool {
@@ -629,16 +629,22 @@ func (o *oracle) listExempt() (texts []string) {
 	return append(texts, outlook.DescribeRisk(o.w), report.Uninformed.Reason, report.Stranded)
 }
 
-var claims []claim
+var (
+	claims   []claim
+	patterns []*regexp.Regexp // of the claims
+)
 
 func init() { // some claims refer to isTrue, which refers to claims
 	claims = slices.Concat(baselineClaims(), courseClaims(), choiceClaims(), requestClaims(), failureClaims(), clusterClaims())
+	for _, c := range claims {
+		patterns = append(patterns, regexp.MustCompile("^"+c.pattern+"$"))
+	}
 }
 
 // isTrue reports whether a sentence has a known form, and holds.
 func (o *oracle) isTrue(sentence string) bool {
-	for _, c := range claims {
-		if m := regexp.MustCompile("^" + c.pattern + "$").FindStringSubmatch(sentence); m != nil {
+	for i, c := range claims {
+		if m := patterns[i].FindStringSubmatch(sentence); m != nil {
 			return c.holds(o, m)
 		}
 	}
@@ -657,7 +663,7 @@ func (o *oracle) listCitedHeads() (heads []string) {
 
 	for pattern, head := range map[string]string{
 		`(\w+)'s (?:\d+\w\w )?(get|delete)\(`:                                         `$1 $2`,
-		`(\w+)'s put\(\w+, (\w{1,3})`:                                                 `$1 put $2`,
+		`(\w+)'s put\(\w+, (\w{1,3})`:                                                 `$1 put $2|$2\S* +$1 via`, // a column, or a box in a graph of versions
 		`(\w+)'s (\w+)\([^)]+\) (?:failed|got no result), but succeeded when retried`: `$1 $2.+$1 $2`,
 		`(?:\)|at \w+) returned (\w{1,3})`:                                            `→ (\S+, )*$1`,
 		`is still waiting`:                                                            `waits`,
