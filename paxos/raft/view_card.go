@@ -280,9 +280,9 @@ func (m requestVote) Chip() engine.Chip {
 // Chip shows a grant in the candidate's colour, and a denial hollow.
 func (m requestVoteReply) Chip() engine.Chip {
 	name := m.pickWording("vote", "pre-vote")
-	chip := engine.Chip{Name: name + " granted", Short: "granted", Tint: engine.Tint{Round: m.term, By: m.candidate}}
+	chip := engine.Chip{Name: name + " granted", Short: m.pickWording("granted", "pre-yes"), Tint: engine.Tint{Round: m.term, By: m.candidate}}
 	if !m.granted {
-		chip.Name, chip.Short = name+" denied", "denied"
+		chip.Name, chip.Short = name+" denied", m.pickWording("denied", "pre-no")
 		chip.Denied = true
 	}
 	return chip
