@@ -95,9 +95,10 @@ var spellingsOf = map[string][]string{
 		"D3: [Sx,2],[Sy,1]¶D4: [Sx,2],[Sz,1]", "D3([Sx,2],[Sy,1])¶D4([Sx,2],[Sz,1])", "D3: [(Sx,2),(Sy,1)]¶D4: [(Sz,1),(Sx,2)]",
 		"D3 = {Sx:2, Sy:1}, D4 = {Sx → 2, Sz → 1}", "D3: Sx=2 Sy=1¶D4: Sx=2 Sz=1", "| version | Sx | Sy | Sz |¶| D3 | 2 | 1 | 0 |¶| D4 | 2 | | 1 |",
 	},
-	"Version vectors¶A: [A:2 B:1]¶B: [A:1 B:2]": {"A: {A:2, B:1}¶B: {A:1, B:2}", "A: {\"A\": 2, \"B\": 1}¶B: {\"B\": 2, \"A\": 1}", "A: <A:2, B:1>; B: <A:1, B:2>"},
-	"Version vectors¶a: [2 7 3]¶b: [1 7 4]":     {"a = (2,7,3)¶b = (1,7,4)", "a: <2,7,3>, b: <1,7,4>", "(a) [2, 7, 3]¶(b) [1, 7, 4]", "a = ⟨2,7,3⟩; b = ⟨1,7,4⟩."},
-	"Version vectors¶V1: [1 0]¶V2: [0 1]":       {"[1,0] [0,1]", "[1,0]¶[0,1]", "Version vectors¶V1: 1 0¶V2: 0 1"},
+	"Version vectors¶A: [A:2 B:1]¶B: [A:1 B:2]":     {"A: {A:2, B:1}¶B: {A:1, B:2}", "A: {\"A\": 2, \"B\": 1}¶B: {\"B\": 2, \"A\": 1}", "A: <A:2, B:1>; B: <A:1, B:2>"},
+	"Version vectors¶a: [2 7 3]¶b: [1 7 4]":         {"a = (2,7,3)¶b = (1,7,4)", "a: <2,7,3>, b: <1,7,4>", "(a) [2, 7, 3]¶(b) [1, 7, 4]", "a = ⟨2,7,3⟩; b = ⟨1,7,4⟩."},
+	"Version vectors¶VC(a): [2 0 0]¶VC(b): [1 1 0]": {"VC(a) = [2,0,0]¶VC(b) = [1,1,0]", "VC(a) = (2,0,0), VC(b) = (1,1,0)"},
+	"Version vectors¶V1: [1 0]¶V2: [0 1]":           {"[1,0] [0,1]", "[1,0]¶[0,1]", "Version vectors¶V1: 1 0¶V2: 0 1"},
 	"N=5 R=2 W=3": {
 		"W = 3¶N = 5¶R = 2", "n: 5, r: 2, w: 3", "(N, W, R) = (5, 3, 2)", "| N | W | R |¶|-|-|-|¶| 5 | 3 | 2 |", "N=5, R=TWO, W=QUORUM",
 		"replicas: 5¶readQuorum: 2¶write_quorum: 3",

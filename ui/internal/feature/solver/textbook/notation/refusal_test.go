@@ -22,6 +22,7 @@ func TestRefusalListsEveryUnreadLineUnderTheCommonestKind(t *testing.T) {
 		{"b) Is this store causally consistent?¶A: W(x)1¶B: R(x)1", []int{1}, notation.History, "'b) Is this store"},
 		{"S1: p4 a4X¶S2: p4 p6¶S3: p6 a6Y¶S1 is still sending its Accepts", []int{4}, notation.Paxos, "'S1 is still sending"},
 		{"Given V(a)=[1,1,0], V(b)=[0,2,1]. Which is first?", []int{1}, "", "'Given V(a)"},
+		{"Consider these clocks.¶VC(a) = [2,0,0]¶VC(b) = [1,1,0]¶Which are concurrent?", []int{1, 4}, notation.Vectors, "'Consider"},
 		{"These are the logs.¶S1: 1 1¶S2: 1¶commitIndex: 1¶nextIndex: 2", []int{1, 4, 5}, notation.Raft, "'These are"},
 		{"Each pair is a term and an index.¶A: (4, 6)¶B: (3, 8)", []int{1, 2}, notation.Raft, "'Each pair"},
 	} {
@@ -38,6 +39,20 @@ func TestRefusalListsEveryUnreadLineUnderTheCommonestKind(t *testing.T) {
 		}
 		if !slices.Equal(lines, c.lines) || refusal.Kind != c.kind || !strings.Contains(refusal.Unread[0].Problem, c.first) {
 			t.Errorf("%s: got the kind %q and\n%v\nwant the kind %q, the lines %v and %q", c.input, refusal.Kind, err, c.kind, c.lines, c.first)
+		}
+	}
+}
+
+func TestInputWithoutARowGetsAnExampleOfEachKind(t *testing.T) {
+	_, err := notation.Read(expand("# clocks¶p0: u s1 v r2¶p1: r1 w s2"), "")
+	e, ok := errors.AsType[*notation.Error](err)
+	if !ok || e.Line != 2 || !strings.Contains(e.Problem, "'p0: u s1 v r2'") {
+		t.Fatalf("got %v, want line 2 quoted", err)
+	}
+
+	for _, kind := range notation.Kinds() {
+		if !strings.Contains(err.Error(), "\n  "+string(kind)+" ") {
+			t.Errorf("got\n%v\nwant a labelled example of %s", err, kind)
 		}
 	}
 }

@@ -16,6 +16,8 @@ var (
 	arrowsToColons = strings.NewReplacer("->", ": ", "=>", ": ", "↦", ":")
 	numberedNode   = compile(`(^|[\s,;(\[{<])(\d+\s*[:=])`)
 	dotOrIdentity  = compile(`\]\s*\+\s*\pL|':\d`)
+	endsInWord     = compile(`[\pL\pN_']$`)
+	nameArgument   = compile(`^\([\pL\pN_']+\)\s*[:=]`)
 	onePair        = compile(`^[(\[{<]\s*` + componentPattern + `\s*[)\]}>]$`)
 	vectorName     = compile(`^[\s,;]*(?:(\pL[\pL\pN_']*(?: \d+)?(?:\([\pL\pN_']+\))?)\s*[:=]|\(?(\pL(?:\pL?_?\d+)?'?)[).]?)?\s*$`)
 )
@@ -82,6 +84,11 @@ func findGroups(s string) (groups []span) {
 		}
 	}
 	return groups
+}
+
+// isPartOfName reports whether a bracketed part of s ends the name of a vector, as "(a)" does in "VC(a) = [2, 0]".
+func isPartOfName(s string, group span) bool {
+	return endsInWord().MatchString(s[:group.start]) && nameArgument().MatchString(s[group.start:])
 }
 
 // parseCounters is vectortext.Parse, which needs names that start with a letter, for nodes that may have numbers.
@@ -171,6 +178,10 @@ func (r *vectorReader) readLine(l line) error {
 	s := l.normalizeVectorSyntax()
 	end := 0 // of the last vector
 	for _, group := range findGroups(s) {
+		if isPartOfName(s, group) {
+			continue
+		}
+
 		row := vectorRow{line: l, bracket: s[group.start]}
 		m := vectorName().FindStringSubmatch(s[end:group.start])
 		if m == nil {
