@@ -1,6 +1,8 @@
 package apptest
 
 import (
+	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -228,4 +230,14 @@ func TestPickerCoversNoTargetInThePresenterLayout(t *testing.T) {
 // The picture keeps an old message if the narration names its kind, as a mere "records" would.
 func TestLastInSyncDrawsNoRepliesThatNeverArrive(t *testing.T) {
 	openPresetWith(t, 80, 24, "last-in-sync", Options{At: "28"}).expect("older messages").expectNot("empty batch")
+}
+
+func TestNextStepNamesSiblingsIfTheLineHasRoom(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "cart.synod")
+	steps := "call c1 put cart bananas via dev1\ndeliver c1>dev1\ncall c2 put cart milk+flour via dev1\ndeliver c2>dev1\ndeliver dev1>dev2 put c2.1\n"
+	if err := os.WriteFile(file, []byte("synod: 1\nprotocol: quorum\n---\n"+steps), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	openFile(t, 80, 24, file, Options{At: "4"}).expect("next: dev1's put (bananas, milk+flour) [2 0 0] reaches dev2")
 }

@@ -9,9 +9,10 @@ import (
 	"synod/ui/internal/text/shortword"
 )
 
-// This file words the versions in a message's label. With siblings, the values give way first, and all at once:
+// This file words the versions in a message's label. With siblings, the spaces give way first, and then all values at once:
 //
 //	reply (fig, pear) [1 1 0]
+//	reply (fig,pear)[1 1 0]
 //	reply 2 values [1 1 0]
 //	reply (2) [1 1 0]
 
@@ -58,12 +59,18 @@ func (n *Network) versionPayloads(versions []engine.Version) []string {
 // hasSiblings reports whether a message carries several versions.
 func hasSiblings(chip *engine.Chip) bool { return len(chip.Versions) > 1 }
 
+// withoutSpaces turns "(fig, pear) [1 1 0]" into "(fig,pear)[1 1 0]".
+var withoutSpaces = strings.NewReplacer(", ", ",", ") [", ")[")
+
 // addFormsWithSiblings lists the labels of a message with siblings. All have its name.
 func (n *Network) addFormsWithSiblings(look *messageLook, chip *engine.Chip, payloads []string) {
 	names := append(namesWithDetails(chip), chip.Name, cmp.Or(chip.Short, chip.Name))
 	n.addFormsAtWidth(look, chip, names, payloads[0], shortword.Whole)
+	if !slices.ContainsFunc(chip.Versions, func(v engine.Version) bool { return strings.Contains(v.Value, ",") }) {
+		n.addFormsAtWidth(look, chip, names, withoutSpaces.Replace(payloads[0]), shortword.Whole)
+	}
 	for i := range look.forms {
-		look.forms[i].listsSiblings = true
+		look.forms[i].listsSiblings, look.forms[i].dataKey = true, look.forms[0].dataKey
 	}
 
 	for _, payload := range append(slices.Clip(payloads[1:]), "") {
@@ -99,16 +106,34 @@ func (look *messageLook) countedForms() (counted []labelForm) {
 	return counted
 }
 
-// maxSiblingsInSentence is the widest label with long values for which a sentence has room without shortening them.
-const maxSiblingsInSentence = 28
-
-// labelSiblingsInSentence returns the label of a message with long siblings for a line of text. It has their values
-// without the vector, or else their number with it.
+// labelSiblingsInSentence returns the label of a message with siblings for a line of text. It has their vector, and
+// their values if those are short enough, or else their number.
 func labelSiblingsInSentence(look *messageLook) string {
-	listed, _, _ := strings.Cut(look.forms[0].String(), " [")
-	counted := slices.IndexFunc(look.forms, func(f labelForm) bool { return !f.listsSiblings })
-	if counted > 0 && Width(listed) <= maxSiblingsInSentence {
-		return listed
+	if longest := look.forms[0].String(); Width(longest) <= maxLabelWidth {
+		return longest
 	}
+
+	counted := slices.IndexFunc(look.forms, func(f labelForm) bool { return !f.listsSiblings })
 	return look.forms[max(counted, 0)].String()
+}
+
+// countCutSiblings replaces the siblings in a client's result with their number, if more than one of them would be cut
+// to a fragment, as in "mi…s, mi…m". It modifies the row's values.
+func (n *Network) countCutSiblings(r *row, isCut func(word string) bool) {
+	cut := 0
+	for _, value := range r.siblings {
+		if n.userWords.HasLongIn(value) && isCut(value) {
+			cut++
+		}
+	}
+	if cut < 2 {
+		return
+	}
+
+	listed, counted := strings.Join(r.siblings, ", "), itoa(len(r.siblings))+" values"
+	for _, value := range r.values {
+		for i := range value {
+			value[i].Text = strings.Replace(value[i].Text, listed, counted, 1)
+		}
+	}
 }

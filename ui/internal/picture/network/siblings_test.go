@@ -1,6 +1,7 @@
 package network_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 )
@@ -22,5 +23,58 @@ func TestNodeInBothQuorumsHighlightsEverySibling(t *testing.T) {
 		if !strings.Contains(filled, value) {
 			t.Errorf("filled = %q, want %q among them:\n%s", filled, value, paint(pic, false))
 		}
+	}
+}
+
+// playCart plays two concurrent puts through different nodes, and a get that returns both values.
+func playCart(t *testing.T, params, first, second string) *playedRun {
+	t.Helper()
+	return play(t, "protocol: quorum\nparams: "+params,
+		"call c1 put cart "+first+" via dev1", "until flight() == 0",
+		"call c2 put cart "+second+" via dev2", "until flight() == 0",
+		"call c1 get cart via dev1", "until flight() == 0")
+}
+
+// throughOneNode are the steps up to dev1's put of two siblings, of which the second has a gap.
+func throughOneNode(first, second string) []string {
+	return []string{"call c1 put cart " + first + " via dev1", "until flight() == 0", "call c2 put cart " + second + " via dev1", "deliver c2>dev1"}
+}
+
+func TestLabelGivesUpSpacesBeforeTheValuesOfSiblings(t *testing.T) {
+	r := play(t, "protocol: quorum", throughOneNode("coffee", "milk+eggs")...)
+	wantText(t, paint(r.net.Layout(r.view(), 80, 17), false).String(), "put (coffee,milk+eggs)[2 0 0]")
+}
+
+func TestSiblingsInASentenceKeepTheirVector(t *testing.T) {
+	for first, want := range map[string]string{"bananas": "put (bananas, milk) [2 0 0]", "eggs+bacon+flour+butter": "put 2 values [2 0 0]"} {
+		r := play(t, "protocol: quorum", throughOneNode(first, "milk")...)
+		w := r.last.State()
+		if got, _ := r.net.Label(w, w.Flight()[0].Message); got != want {
+			t.Errorf("label = %q, want %q", got, want)
+		}
+	}
+}
+
+func TestClientCountsSiblingsRatherThanCutThemAll(t *testing.T) {
+	r := playCart(t, "nodes=5 clients=3", "milk+eggs", "milk+ham")
+	screen := paint(r.net.Layout(r.view(), 80, 17), false).String()
+	wantText(t, screen, "→ 2 values")
+	wantNoText(t, screen, "milk…", "mi…")
+}
+
+func TestCountOfHiddenFieldsLooksUnlikeADot(t *testing.T) {
+	r := play(t, "protocol: quorum\nparams: clients=3", slices.Concat(throughOneNode("ham", "jam"),
+		[]string{"until flight() == 0", "call c3 put cart oil via dev1", "until flight() == 0", "call c1 get cart via dev3", "until flight() == 0"})...)
+
+	isCounted := false
+	for _, at := range r.points {
+		v := r.view()
+		v.At = at
+		screen := paint(r.net.Layout(v, 80, 17), false).String()
+		isCounted = isCounted || strings.Contains(screen, "1 field")
+		wantNoText(t, screen, "+1 field")
+	}
+	if !isCounted {
+		t.Error("no card hides a field, want one that does")
 	}
 }

@@ -96,6 +96,7 @@ func selectionPreview(v *View, w int) []line {
 
 // describeRow returns a possible step as a sentence without its full stop. If that is wider than w, its long
 // values are shortened, as in a label. If it has none, or exceeds even maxW, a message or a request has only its name.
+// Siblings stay whole up to maxW, and are then counted.
 func (v *View) describeRow(row *session.NextStep, w, maxW int) string {
 	p, c := v.World.Protocol(), row.Choice
 	name, whole := c.Kind, c.Kind
@@ -119,7 +120,8 @@ func (v *View) describeRow(row *session.NextStep, w, maxW int) string {
 	}
 	text := explain.DescribeChoice(v.World.System(), c, whole)
 	excess := textwidth.Cells(text) - w
-	if excess <= 0 {
+	keepsSiblings := listOfSiblings.MatchString(whole) && textwidth.Cells(text) <= maxW
+	if excess <= 0 || keepsSiblings {
 		return narrate.Clean(text)
 	}
 
