@@ -15,7 +15,7 @@ func (st *startState) reserveWrites(r replica) (next replica, hasChanged bool) {
 	for _, x := range st.dots {
 		switch {
 		case r.Writer() != x.dot.Node:
-		case st.Scheme == version.LastWriter:
+		case st.observer.Scheme == version.LastWriter:
 			r.Issued = max(r.Issued, x.dot.Count)
 		case r.writeCounter(x.key) < x.dot.Count:
 			r.DroppedCounters = r.DroppedCounters.With(version.Dot{Node: engine.NodeID(x.key), Count: x.dot.Count})
@@ -35,7 +35,7 @@ func (st *startState) reserveWrites(r replica) (next replica, hasChanged bool) {
 func (st *startState) reserveCounts(c client) (next client, hasChanged bool) {
 	for _, x := range st.dots {
 		key := engine.NodeID(x.key)
-		if st.Scheme == version.Clients && c.ID == x.dot.Node && c.Counts.At(key) < x.dot.Count {
+		if st.observer.Scheme == version.Clients && c.ID == x.dot.Node && c.Counts.At(key) < x.dot.Count {
 			c.Counts, hasChanged = c.Counts.With(version.Dot{Node: key, Count: x.dot.Count}), true
 		}
 	}
@@ -45,12 +45,12 @@ func (st *startState) reserveCounts(c client) (next client, hasChanged bool) {
 // adaptToAssumption implements [engine.Setup.Adapt].
 func (st *startState) adaptToAssumption(before, after engine.Node, fx *engine.Effects) engine.Node {
 	r, isReplica := after.(replica)
-	if isReplica && r.Settings == st.Settings { // this setup has built it, in place of before
+	if isReplica && r.Settings == st.observer.Settings { // this setup has built it, in place of before
 		replaced := before.(replica)
 		r.Given.HasChanged = r.Given.ByKey.Len() > 0 || replaced.Given != model.GivenWrites{}
 		return r.succeed(replaced, fx)
 	}
-	if !st.Corrections.Has("reserve-assumed-counter") {
+	if !st.observer.Corrections.Has("reserve-assumed-counter") {
 		return nil
 	}
 
@@ -71,10 +71,10 @@ func (st *startState) adaptToAssumption(before, after engine.Node, fx *engine.Ef
 
 // listStoredVersions returns what the replicas store of a key in the state in which the lines are assumed, if any.
 func (st *startState) listStoredVersions(key string) (stored []typedVersion) {
-	if st.assumedIn == nil || !st.Corrections.Has("reserve-assumed-counter") {
+	if st.assumedIn == nil || !st.observer.Corrections.Has("reserve-assumed-counter") {
 		return nil
 	}
-	for _, id := range st.Shape.Nodes {
+	for _, id := range st.observer.Shape.Nodes {
 		for _, e := range model.ReplicaOf(st.assumedIn.Node(id)).Store.OfKey(key) {
 			stored = append(stored, typedVersion{Object: e.Object})
 		}

@@ -137,21 +137,21 @@ func (r *repl) printWhyIdle() {
 // momentFeed prints the key moments of a run as they come. It keeps the latest back, because the next
 // may merge with it.
 type momentFeed struct {
-	*repl
+	repl    *repl
 	pending *moments.Moment
 }
 
 // printSince prints the steps after a point, up to the cursor, and then the script's narration at the cursor.
 func (f *momentFeed) printSince(before *timeline.Point) {
-	line := f.session.Timeline.Line()
-	lastStep := f.session.Timeline.Cursor().Step
+	line := f.repl.session.Timeline.Line()
+	lastStep := f.repl.session.Timeline.Cursor().Step
 	for step := before.Step + 1; step <= lastStep; step++ {
 		f.reportStep(line[step])
 	}
 
-	if len(f.session.Lesson.VisibleEntries()) > 0 {
+	if len(f.repl.session.Lesson.VisibleEntries()) > 0 {
 		f.flush() // the buffered summary of the steps comes first
-		f.printNarration()
+		f.repl.printNarration()
 	}
 }
 
@@ -160,7 +160,7 @@ func (f *momentFeed) printSince(before *timeline.Point) {
 func (f *momentFeed) reportStep(p *timeline.Point) {
 	if explain.DelaysBefore(p) != nil {
 		f.flush()
-		f.printRecordedDelays(p)
+		f.repl.printRecordedDelays(p)
 	}
 
 	if p.Timing.Timed() {
@@ -170,13 +170,13 @@ func (f *momentFeed) reportStep(p *timeline.Point) {
 
 	f.flush()
 	for _, sentence := range narrate.DescribeForScreenReader(p) {
-		f.printf("%s", sentence)
+		f.repl.printf("%s", sentence)
 	}
-	f.printAlgorithm(p)
+	f.repl.printAlgorithm(p)
 }
 
 func (f *momentFeed) addStep(p *timeline.Point) {
-	m := f.session.Moments.At(p)
+	m := f.repl.session.Moments.At(p)
 	if m == nil || m.Step != p.Step {
 		return
 	}
@@ -190,7 +190,7 @@ func (f *momentFeed) addStep(p *timeline.Point) {
 	for _, e := range narrate.Tell(p).Events {
 		if e.Kind == narrate.Answered {
 			f.flush()
-			f.printf("%s.", e.Text)
+			f.repl.printf("%s.", e.Text)
 		}
 	}
 	if m.Blocked != "" {
@@ -205,9 +205,9 @@ func (f *momentFeed) flush() {
 	if m == nil {
 		return
 	}
-	f.printf("Step %d: %s", m.Step, m.Headline)
+	f.repl.printf("Step %d: %s", m.Step, m.Headline)
 	if (m.IsStop() && m.Reason != "") || m.ExplainsResponse() || m.Blocked != "" {
-		f.printf("%s", m.Reason)
+		f.repl.printf("%s", m.Reason)
 	}
 }
 

@@ -62,7 +62,7 @@ const (
 // cardIn shows the replica's keys with their versions, and the quorums that it is waiting for. w may be nil.
 func (r Replica) cardIn(w *engine.World) engine.Card {
 	stored := r.Store.List()
-	c := engine.Card{Width: r.vectorWidth(), Lines: replicaCardLines, State: r.edgeText(w, stored)}
+	c := engine.Card{Width: r.Cluster.vectorWidth(), Lines: replicaCardLines, State: r.edgeText(w, stored)}
 	if len(stored) == 0 {
 		c.Rows = []engine.Row{{Label: "empty", Rank: optionalRank}}
 	} else {
@@ -99,7 +99,7 @@ func (r Replica) cardIn(w *engine.World) engine.Card {
 // sharesRingAmongKeys reports whether several keys with different replicas are in use. A node then has a role for each
 // key, so a word such as "coordinator" could be taken for the wrong one. w may be nil.
 func (r Replica) sharesRingAmongKeys(w *engine.World) bool {
-	return w != nil && !r.storesEveryKeyEverywhere() && usesSeveralKeys(w)
+	return w != nil && !r.Cluster.storesEveryKeyEverywhere() && usesSeveralKeys(w)
 }
 
 // edgeText returns the words in the top edge of the replica's card: its state, or else its data centre. The state
@@ -241,7 +241,7 @@ func (r Replica) entryRows(w *engine.World, e model.Entry, rank int, only bool) 
 		heading.Text = note
 	}
 	rows := []engine.Row{heading}
-	versions := r.OwnVectors(w, e.Key, e.Object)
+	versions := r.Cluster.checker.OwnVectors(w, e.Key, e.Object)
 	sharesVector := versions == nil && len(e.Object.Siblings) > 1
 	if versions == nil {
 		versions = wording.StoredVersions(e.Object, r.Writers)
@@ -329,7 +329,7 @@ func (s *Cluster) formatResponse(w *engine.World, op *engine.Op) string {
 	if op.Outcome != engine.OK || (!calls.IsWrite(op) && op.Name != "get") {
 		return op.Outcome.String()
 	}
-	values := s.RepliedValues(w, op)
+	values := s.checker.RepliedValues(w, op)
 	list := strings.Join(wording.WithTombstones(values), ", ")
 	switch {
 	case op.Name == "get" && op.Value == version.Nothing && values[0] != version.Nothing:

@@ -51,12 +51,12 @@ func (h *storeHistory) CoordinatorOf(w *engine.World, client engine.NodeID) subj
 
 	served := h.findService(request.ID)
 	if served == nil { // an observer that has not followed the run still sees an open operation
-		served = h.findOpenService(w, request.ID)
+		served = h.cluster.findOpenService(w, request.ID)
 	}
 
 	var c subject.Coordinator
 	if served == nil {
-		c = h.describeExpected(w, request)
+		c = h.cluster.describeExpected(w, request)
 	} else {
 		c = h.describeService(w, request, served)
 	}
@@ -98,7 +98,7 @@ func (h *storeHistory) describeService(w *engine.World, request *engine.Op, serv
 	}
 	c.Members = model.NodesOf(latest.Seats[:latest.Asked])
 
-	tally, isPlain := h.tallyRow(op)
+	tally, isPlain := h.cluster.tallyRow(op)
 	c.Tally = tally
 	if isPlain {
 		c.Request = request.Name
@@ -108,9 +108,9 @@ func (h *storeHistory) describeService(w *engine.World, request *engine.Op, serv
 
 	switch {
 	case op.Write:
-		c.Written = h.writeRows(op)
+		c.Written = h.cluster.writeRows(op)
 	case !served.isFollowed:
-		h.addReplies(&c, w, request, served)
+		h.cluster.addReplies(&c, w, request, served)
 	}
 	return c
 }

@@ -18,7 +18,7 @@ import (
 // storeHistory is the observer that remembers each node's part in the latest requests. No node can read it.
 // Its methods modify a copy; see After.
 type storeHistory struct {
-	*Cluster
+	cluster    *Cluster
 	start      *engine.World
 	requests   []*requestRecord // in the order of their calls; an element is copied before it is modified
 	key        string           // the key that the latest step was about
@@ -119,7 +119,7 @@ const (
 
 // observe implements [declare.History.Observe].
 func (s *Cluster) observe(start *engine.World) chart.Observer {
-	h := &storeHistory{Cluster: s, start: start}
+	h := &storeHistory{cluster: s, start: start}
 	if keys := s.StoredKeys(start); len(keys) > 0 {
 		h.key = keys[0]
 	}
@@ -177,7 +177,7 @@ func (h *storeHistory) recordCalls(s *engine.Step, next *engine.World) {
 			}
 		case op.Outcome == engine.Pending && s.Choice.Verb == engine.CallOp && s.Choice.From == op.Client:
 			h.requests = append(h.requests,
-				&requestRecord{id: op.ID, op: op, past: h.pastOf(next, op), parts: make([]part, len(h.Shape.Nodes))})
+				&requestRecord{id: op.ID, op: op, past: h.pastOf(next, op), parts: make([]part, len(h.cluster.Shape.Nodes))})
 			h.key, h.current = op.Args[0], op.ID
 		}
 	}
@@ -188,7 +188,7 @@ func (h *storeHistory) recordCalls(s *engine.Step, next *engine.World) {
 
 // countForgotten counts a request that is no longer kept, for the observer and for each node that knew of it.
 func (h *storeHistory) countForgotten(r *requestRecord) {
-	for _, viewer := range append([]engine.NodeID{"", r.op.Client}, h.Shape.Nodes...) {
+	for _, viewer := range append([]engine.NodeID{"", r.op.Client}, h.cluster.Shape.Nodes...) {
 		if h.isKnownTo(viewer, r) {
 			index := forgottenIndex(viewer, r.key())
 			h.forgotten = h.forgotten.Set(index, h.forgotten.Get(index)+1)
@@ -204,7 +204,7 @@ func (h *storeHistory) recordOutdatedRead(s *engine.Step, next *engine.World) {
 	if !s.Returned() {
 		return
 	}
-	found := h.listMissedWrites(next.History())
+	found := h.cluster.listMissedWrites(next.History())
 	if found == nil || h.find(found[0].read.ID) == nil {
 		return
 	}
@@ -227,7 +227,7 @@ func (h *storeHistory) pastOf(w *engine.World, op *engine.Op) (past []string) {
 			continue
 		}
 		known[r.op.ID] = true
-		for _, v := range versionsIn(h.LineageOf(w, r.key()), r.object) {
+		for _, v := range versionsIn(h.cluster.checker.LineageOf(w, r.key()), r.object) {
 			v = v.AsRepliedTo(w.History(), r.op)
 			known[v.Op] = known[v.Op] || r.op.Outcome == engine.OK
 		}
@@ -298,7 +298,7 @@ func (h *storeHistory) recordEmptyReplies(r *requestRecord) {
 	r.replies, r.decidedAt = nil, h.step
 	for i, p := range r.parts {
 		if p.isHeard && !p.isLate {
-			r.replies = append(r.replies, model.Response{From: h.Shape.Nodes[i]})
+			r.replies = append(r.replies, model.Response{From: h.cluster.Shape.Nodes[i]})
 		}
 	}
 }
@@ -379,7 +379,7 @@ func (h *storeHistory) recordMerges(s *engine.Step, next *engine.World) {
 		if !isMerge {
 			continue
 		}
-		x := newComparison(h.LineageOf(next, m.Key), why.Node, m)
+		x := newComparison(h.cluster.checker.LineageOf(next, m.Key), why.Node, m)
 		if x == nil {
 			continue
 		}
@@ -412,7 +412,7 @@ func areConcurrent(a, b *evidence.WrittenVersion) bool {
 // recordLosses marks the puts that a node had stored, and has lost in a crash, and the requests that it
 // was coordinating.
 func (h *storeHistory) recordLosses(s *engine.Step, after *engine.World) {
-	for _, id := range h.Shape.Nodes {
+	for _, id := range h.cluster.Shape.Nodes {
 		for _, r := range h.requests {
 			p := r.parts[h.index(id)]
 			if r.writtenAt > 0 && p.stage == served && h.stores(s.From, id, r) && !h.stores(after, id, r) {
@@ -437,7 +437,7 @@ func (h *storeHistory) stores(w *engine.World, id engine.NodeID, r *requestRecor
 func (h *storeHistory) includes(w *engine.World, o version.Object, r *requestRecord) bool {
 	for f := range recentWrites(w, r.key()) {
 		if write := evidence.ParseWrite(f); write.Op == r.op.ID {
-			return !o.Empty() && h.Covers(o, version.Sibling{Value: write.Value, Dot: write.Dot})
+			return !o.Empty() && h.cluster.checker.Covers(o, version.Sibling{Value: write.Value, Dot: write.Dot})
 		}
 	}
 	return false
@@ -457,7 +457,7 @@ func (h *storeHistory) recordVersions(s *engine.Step, next *engine.World) {
 			r = &requestRecord{id: duplicateID(r.id, f.Node), op: r.op, past: r.past, parts: make([]part, len(r.parts))}
 			h.requests = append(h.requests, r)
 		}
-		r.version, r.writtenAt, r.coordinator = h.LineageOf(next, f.Key).Newest, h.step, f.Node
+		r.version, r.writtenAt, r.coordinator = h.cluster.checker.LineageOf(next, f.Key).Newest, h.step, f.Node
 		h.recordOrigin(r, f, next)
 	}
 }
@@ -488,7 +488,7 @@ func (h *storeHistory) recordCountedReplies(r *requestRecord) {
 	for _, x := range r.quorum.Counted.ResolveDigests(r.quorum.Object) {
 		p := &r.parts[h.index(x.From)]
 		if hasReplied[x.From] {
-			x.Object = h.Merge(p.object, x.Object)
+			x.Object = h.cluster.Merge(p.object, x.Object)
 			if x.Object.Digest() == p.object.Digest() {
 				continue
 			}
@@ -532,7 +532,9 @@ func (h *storeHistory) setLater(id string, node engine.NodeID, what string) {
 	}
 }
 
-func (h *storeHistory) index(node engine.NodeID) int { return slices.Index(h.Shape.Nodes, node) }
+func (h *storeHistory) index(node engine.NodeID) int {
+	return slices.Index(h.cluster.Shape.Nodes, node)
+}
 
 func duplicateID(request string, coordinator engine.NodeID) string {
 	return request + " via " + string(coordinator)

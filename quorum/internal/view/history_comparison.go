@@ -60,7 +60,7 @@ func (c *keyChart) side(v, other *evidence.WrittenVersion, o version.Object) com
 	if v.Value == other.Value && v.Client != other.Client && v.Client != "" {
 		side.label = c.name(v.Client) + "'s " + v.Value
 	}
-	if !c.TellsSiblingsApart() {
+	if !c.history.cluster.TellsSiblingsApart() {
 		side.clock, side.isShared = o.Clock, len(o.Siblings) > 1 || !v.Vector().Descends(o.Clock)
 	}
 	if side.isShared || side.dots == nil {
@@ -82,12 +82,12 @@ func (c *keyChart) describeComparison(x *comparison) *chart.Comparison {
 		return chart.Text{{Text: v.label, Owner: string(v.Client), Style: chart.Strong}}
 	}
 	title := c.name(x.by) + " compares"
-	if x.merge.Basis == evidence.ByArrival && !c.CompareVersions {
+	if x.merge.Basis == evidence.ByArrival && !c.history.cluster.CompareVersions {
 		title = c.name(x.by) + " does not compare"
 	}
 	out := &chart.Comparison{Title: chart.Say(chart.Strong, title)}
 	out.Rows = [][]chart.Text{{chart.Say(chart.Faint, "counter"), heading(a, "stored"), nil, heading(b, "incoming")}}
-	if c.Scheme == version.LastWriter {
+	if c.history.cluster.Scheme == version.LastWriter {
 		out.Rows[0][0] = nil
 		out.Rows = append(out.Rows,
 			compareRow(chart.Span{Text: "timestamp"}, strconv.Itoa(a.Timestamp), strconv.Itoa(b.Timestamp), cmp.Compare(a.Timestamp, b.Timestamp)))
@@ -96,7 +96,7 @@ func (c *keyChart) describeComparison(x *comparison) *chart.Comparison {
 	}
 	out.Remarks = []chart.Text{chart.Say(chart.Plain, c.describeRelation(a, b)), chart.Say(chart.Lit, c.describeDecision(x, a, b))}
 	compared := a.label + " and " + b.label
-	if c.Scheme == version.LastWriter {
+	if c.history.cluster.Scheme == version.LastWriter {
 		compared = "the timestamps of " + compared
 	}
 	summary := chart.Say(chart.Strong, title+" "+compared+".")
@@ -131,19 +131,19 @@ func (c *keyChart) compareCounters(a, b comparedVersion) (rows [][]chart.Text) {
 // their writers. Counters alone do not tell what a writer had seen.
 func (c *keyChart) describeRelation(a, b comparedVersion) string {
 	// Let b be the later version: the one whose writer saw the other, or else the one written last.
-	aSawB := c.sightOf(a.WrittenVersion, b.WrittenVersion) == seen
-	bSawA := c.sightOf(b.WrittenVersion, a.WrittenVersion) == seen
+	aSawB := c.history.sightOf(a.WrittenVersion, b.WrittenVersion) == seen
+	bSawA := c.history.sightOf(b.WrittenVersion, a.WrittenVersion) == seen
 	if aSawB || (!bSawA && a.Index > b.Index) {
 		a, b = b, a
 	}
-	sight := c.sightOf(b.WrittenVersion, a.WrittenVersion)
+	sight := c.history.sightOf(b.WrittenVersion, a.WrittenVersion)
 
 	switch {
 	case a.WrittenVersion == b.WrittenVersion:
 		return "They are the same version."
 	case a.Op == b.Op && a.Op != "":
 		return "One request was handled twice."
-	case c.Scheme == version.LastWriter:
+	case c.history.cluster.Scheme == version.LastWriter:
 		return describeWriters(a, b, sight)
 	}
 
@@ -173,7 +173,7 @@ func (c *keyChart) describeFaultyVector(v comparedVersion) string {
 	if v.ReusesDot {
 		return c.name(v.Dot.Node) + "'s counter " + strconv.Itoa(v.Dot.Count) + " was used twice: " + v.label + " got it again."
 	}
-	if c.Truncate <= 0 {
+	if c.history.cluster.Truncate <= 0 {
 		return ""
 	}
 

@@ -19,8 +19,8 @@ func (x *comparison) victim() *evidence.WrittenVersion {
 // noteDeviation says how a replica broke its rules. That is called the cause if the version that it
 // dropped is lost, and no other step deviates.
 func (c *keyChart) noteDeviation() []chart.Forms {
-	x := c.deviated
-	if x == nil || x.held.Key != c.key {
+	x := c.history.deviated
+	if x == nil || x.held.Key != c.history.key {
 		return nil
 	}
 	var did string
@@ -32,6 +32,6 @@ func (c *keyChart) noteDeviation() []chart.Forms {
 	default:
 		did = "kept both " + x.held.Value + " and " + x.arrived.Value + ", which do not conflict."
 	}
-	isCause := c.deviations == 1 && x.victim() != nil && c.isLost(x.victim())
+	isCause := c.history.deviations == 1 && x.victim() != nil && c.isLost(x.victim())
 	return []chart.Forms{c.DeviationNote(string(x.by), c.name(x.by), did, isCause)}
 }

@@ -99,7 +99,7 @@ func (c *keyChart) describeUndelivered(r *requestRecord, id engine.NodeID, brevi
 		if !r.isWorthNoting(t, transit, isBrief) {
 			continue
 		}
-		if c.Brief && transit == chart.InFlight && r.parts[c.index(id)].stage == served { // the cell has its value
+		if c.Brief && transit == chart.InFlight && r.parts[c.history.index(id)].stage == served { // the cell has its value
 			continue
 		}
 

@@ -21,7 +21,7 @@ import (
 // with a later timestamp does not count.
 func (c *keyChart) finds(o version.Object, write *requestRecord) bool {
 	if o.Empty() {
-		return write.op.Name == "delete" && !c.Tombstones
+		return write.op.Name == "delete" && !c.history.cluster.Tombstones
 	}
 	return slices.ContainsFunc(versionsIn(c.lineage, o), func(v *evidence.WrittenVersion) bool {
 		return v.Op == write.op.ID || c.replaces(v, write.version) || (!c.areRivals(write.version, v) && v.Index > write.version.Index)
@@ -64,7 +64,7 @@ func (c *keyChart) explainRead(write, read *requestRecord) []chart.Forms {
 	if write.quorum == nil || read.quorum == nil {
 		return noteCause(read)
 	}
-	g := wording.OverlapOf(c.Settings, &write.quorum.Operation, &read.quorum.Operation)
+	g := wording.OverlapOf(c.history.cluster.Settings, &write.quorum.Operation, &read.quorum.Operation)
 	if write.quorum.Epoch != read.quorum.Epoch {
 		g = wording.Guarantee{Reason: "their coordinators used different rings"}
 	}
@@ -79,9 +79,9 @@ func (c *keyChart) explainRead(write, read *requestRecord) []chart.Forms {
 	switch {
 	case len(both) == 0:
 		what, why = readQuorum+" and "+writeQuorum+" share no node", "Nothing makes them overlap: "+g.Reason+"."
-	case !slices.ContainsFunc(both, func(id engine.NodeID) bool { return c.finds(read.parts[c.index(id)].object, write) }):
+	case !slices.ContainsFunc(both, func(id engine.NodeID) bool { return c.finds(read.parts[c.history.index(id)].object, write) }):
 		what, why = what+", but did not reply with that write", cmp.Or(c.describePurge(write, both), c.describeDrop(write))
-	case !c.finds(read.quorum.Object, write) && isDelete(write.op) && !c.Tombstones:
+	case !c.finds(read.quorum.Object, write) && isDelete(write.op) && !c.history.cluster.Tombstones:
 		why = "But the delete left no tombstone, so it cannot win the merge."
 	case !c.finds(read.quorum.Object, write):
 		why = "But the merge of the replies dropped that write."
@@ -111,7 +111,7 @@ func (c *keyChart) describePurge(write *requestRecord, nodes []engine.NodeID) st
 		return ""
 	}
 
-	purgers := c.listPurgers(c.w, nodes, c.key, c.recordOf(c.w, write.op))
+	purgers := c.history.cluster.listPurgers(c.w, nodes, c.history.key, c.history.cluster.recordOf(c.w, write.op))
 	if purgers == nil {
 		return ""
 	}
@@ -126,7 +126,7 @@ func overlap(a, b *requestRecord) []engine.NodeID {
 // staleGet returns the get that the chart is about if that was stale, or else the latest of the shown gets that
 // was, or nil.
 func (c *keyChart) staleGet() *requestRecord {
-	if r := c.find(c.About); r != nil && r.missed != nil && slices.Contains(c.ofKey, r) {
+	if r := c.history.find(c.About); r != nil && r.missed != nil && slices.Contains(c.ofKey, r) {
 		return r
 	}
 	for _, r := range slices.Backward(c.ofKey[max(0, len(c.ofKey)-maxColumns):]) {
@@ -181,9 +181,9 @@ func (c *keyChart) explainedRead() *requestRecord {
 	if stale := c.staleGet(); stale != nil {
 		return stale
 	}
-	if about := c.find(c.About); about != nil {
+	if about := c.history.find(c.About); about != nil {
 		for _, r := range c.ofKey {
-			if r.op.Name == "get" && r.quorum != nil && (r == about || c.writeBefore(r) == about) {
+			if r.op.Name == "get" && r.quorum != nil && (r == about || c.history.writeBefore(r) == about) {
 				return r
 			}
 		}
@@ -224,7 +224,7 @@ func (h *storeHistory) writeBefore(read *requestRecord) *requestRecord {
 		}
 
 		result := read.quorum.Object
-		if !h.Scheme.Merge(result, r.quorum.Object).Equal(result) {
+		if !h.cluster.Scheme.Merge(result, r.quorum.Object).Equal(result) {
 			return r
 		}
 		if r.quorum.Value == result.Values() {

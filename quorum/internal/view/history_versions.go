@@ -30,9 +30,9 @@ func (c *keyChart) latestVersions(n int) (versions []*evidence.WrittenVersion) {
 // versions returns the graph of which version of the key replaced which.
 func (c *keyChart) versions() *chart.Chart {
 	shown := c.latestVersions(maxGraphVersions)
-	title := chart.Say(chart.Strong, "versions of "+c.key)
+	title := chart.Say(chart.Strong, "versions of "+c.history.key)
 	g := &chart.Graph{Title: chart.Forms{title}}
-	if !c.HasSparseVectors() {
+	if !c.history.cluster.HasSparseVectors() {
 		g.Title = append(g.Title, title.And(chart.Faint, "["+prose.JoinFunc(c.listWriters(nil), " ", c.name)+"]"))
 	}
 	if c.Viewer != "" {
@@ -44,7 +44,7 @@ func (c *keyChart) versions() *chart.Chart {
 		g.Versions = append(g.Versions, c.describeNode(v, shown))
 	}
 	out := &chart.Chart{Name: versionsChart, Graph: g, Empty: "Nothing has been written."}
-	if x := c.compared; x != nil && x.held.Key == c.key && !c.hides(x.by) && !c.Covers {
+	if x := c.history.compared; x != nil && x.held.Key == c.history.key && !c.hides(x.by) && !c.Covers {
 		g.Comparison = c.describeComparison(x)
 	}
 	if c.Observes() && len(shown) > 0 {
@@ -107,7 +107,9 @@ func (c *keyChart) listVectorForms(v *evidence.WrittenVersion) (forms chart.Form
 
 // findRequestOf returns the put or delete that wrote v. It returns nil if v is part of the initial state, or if the
 // history no longer keeps the request.
-func (c *keyChart) findRequestOf(v *evidence.WrittenVersion) *requestRecord { return c.find(v.Op) }
+func (c *keyChart) findRequestOf(v *evidence.WrittenVersion) *requestRecord {
+	return c.history.find(v.Op)
+}
 
 // addFate labels the box of version v in the graph with what has become of it, such as "lost" or "at A, B". It dims
 // the box if the version is obsolete. A lost version is not dimmed, because it should still exist.
@@ -149,14 +151,14 @@ func (c *keyChart) addFate(box *chart.Version, v *evidence.WrittenVersion) {
 	}
 
 	// If the user has made a replica drop this version against the rules, point that out.
-	if deviation := c.deviated; deviation != nil && deviation.victim() == v {
+	if deviation := c.history.deviated; deviation != nil && deviation.victim() == v {
 		box.Fate = box.Fate.With(c.DeviationMark(string(deviation.by), 0))
 	}
 }
 
 // isOverwrittenByTimestamp reports whether a replica has dropped v in favour of another write under last-writer-wins.
 func (c *keyChart) isOverwrittenByTimestamp(v *evidence.WrittenVersion) bool {
-	if c.Scheme != version.LastWriter {
+	if c.history.cluster.Scheme != version.LastWriter {
 		return false
 	}
 	dropReason := c.describeDrop(c.findRequestOf(v))
@@ -166,7 +168,7 @@ func (c *keyChart) isOverwrittenByTimestamp(v *evidence.WrittenVersion) bool {
 // replaces reports whether v was written over other. A context may also cover a version that its client
 // never saw, as when a counter is used twice.
 func (c *keyChart) replaces(v, other *evidence.WrittenVersion) bool {
-	return v.DescendsFrom(other) && c.sightOf(v, other) != unseen
+	return v.DescendsFrom(other) && c.history.sightOf(v, other) != unseen
 }
 
 // isReplaced reports whether a later version replaces v.
@@ -187,8 +189,8 @@ func (c *keyChart) lostPut(v *evidence.WrittenVersion) *check.AckedPut {
 	if i := slices.IndexFunc(c.lost, func(p *check.AckedPut) bool { return p.ID == v.Op }); i >= 0 {
 		return c.lost[i]
 	}
-	r := c.find(v.Op)
-	if c.Scheme != version.LastWriter || r == nil || r.op.Name != "put" ||
+	r := c.history.find(v.Op)
+	if c.history.cluster.Scheme != version.LastWriter || r == nil || r.op.Name != "put" ||
 		r.op.Outcome != engine.OK || c.isReplaced(v) || len(c.holders(v)) > 0 {
 		return nil
 	}
@@ -205,12 +207,12 @@ func (c *keyChart) lossTone() chart.Tone { return c.toneOf("NO-SILENT-LOSS", "AC
 
 // holders returns the nodes that store a version.
 func (c *keyChart) holders(v *evidence.WrittenVersion) []engine.NodeID {
-	return slices.DeleteFunc(slices.Clone(c.Shape.Nodes), func(id engine.NodeID) bool { return !slices.Contains(c.heldBy(id), v) })
+	return slices.DeleteFunc(slices.Clone(c.history.cluster.Shape.Nodes), func(id engine.NodeID) bool { return !slices.Contains(c.heldBy(id), v) })
 }
 
 // heldBy returns the distinct versions of the key that a node stores, for itself or for others.
 func (c *keyChart) heldBy(id engine.NodeID) (versions []*evidence.WrittenVersion) {
-	for _, e := range model.ReplicaOf(c.w.Node(id)).Store.OfKey(c.key) {
+	for _, e := range model.ReplicaOf(c.w.Node(id)).Store.OfKey(c.history.key) {
 		for _, v := range versionsIn(c.lineage, e.Object) {
 			if !slices.Contains(versions, v) {
 				versions = append(versions, v)
@@ -237,7 +239,7 @@ func (c *keyChart) formatVector(v version.Vector, named bool) string {
 	counters := make([]string, len(writers))
 	for i, id := range writers {
 		counters[i] = strconv.Itoa(v.At(id))
-		if named || c.HasSparseVectors() {
+		if named || c.history.cluster.HasSparseVectors() {
 			counters[i] = c.name(id) + ":" + counters[i]
 		}
 	}
@@ -246,15 +248,15 @@ func (c *keyChart) formatVector(v version.Vector, named bool) string {
 
 // listWriters returns the nodes whose counters are displayed for a vector.
 func (c *keyChart) listWriters(v version.Vector) []engine.NodeID {
-	writers := slices.Concat(c.Writers, c.lineage.NewIdentities)
-	return slices.DeleteFunc(writers, func(id engine.NodeID) bool { return c.HasSparseVectors() && v.At(id) == 0 })
+	writers := slices.Concat(c.history.cluster.Writers, c.lineage.NewIdentities)
+	return slices.DeleteFunc(writers, func(id engine.NodeID) bool { return c.history.cluster.HasSparseVectors() && v.At(id) == 0 })
 }
 
 // judgeVersions names the latest write that was lost, and says why.
 func (c *keyChart) judgeVersions(shown []*evidence.WrittenVersion) (verdict chart.Forms, notes []chart.Forms) {
 	for _, v := range slices.Backward(shown) {
 		if c.isLost(v) {
-			why := cmp.Or(c.describeDrop(c.find(v.Op)), "No writer that had seen "+v.Value+" replaced it.")
+			why := cmp.Or(c.describeDrop(c.history.find(v.Op)), "No writer that had seen "+v.Value+" replaced it.")
 			return c.describeLoss(v), []chart.Forms{{chart.Say(chart.Plain, why)}}
 		}
 	}
@@ -291,8 +293,8 @@ func (c *keyChart) describeDrop(r *requestRecord) string {
 
 // noteForgetting says what the first replica that stores less than the true vectors has forgotten.
 func (c *keyChart) noteForgetting() []chart.Forms {
-	for _, id := range c.Shape.Nodes {
-		o := model.ReplicaOf(c.w.Node(id)).OwnObject(c.key)
+	for _, id := range c.history.cluster.Shape.Nodes {
+		o := model.ReplicaOf(c.w.Node(id)).OwnObject(c.history.key)
 		versions := versionsIn(c.lineage, o)
 		var all version.Vector
 		for _, v := range versions {
@@ -303,13 +305,13 @@ func (c *keyChart) noteForgetting() []chart.Forms {
 		switch {
 		case len(versions) == 0:
 			continue
-		case c.Scheme == version.LastWriter:
+		case c.history.cluster.Scheme == version.LastWriter:
 			what, why = "Replicas store only the timestamps.", "The vectors show what each writer had seen."
-		case c.Truncate > 0 && !o.Clock.Descends(all):
+		case c.history.cluster.Truncate > 0 && !o.Clock.Descends(all):
 			what, why = stores+".", "Truncation has dropped a counter."
-		case c.Scheme == version.Latest && !all.Descends(o.Clock):
+		case c.history.cluster.Scheme == version.Latest && !all.Descends(o.Clock):
 			what, why = c.name(id)+" stores "+c.formatVector(o.Clock, false)+".", "That also covers the dropped writes."
-		case c.Scheme == version.Vectors && len(versions) > 1:
+		case c.history.cluster.Scheme == version.Vectors && len(versions) > 1:
 			what, why = stores+" for all siblings.", "It has forgotten who had seen what."
 		default:
 			continue

@@ -109,7 +109,7 @@ func (m tooFar) Text() string { return "ends at " + strconv.Itoa(m.end) }
 // alter asks the authority to change the ISR. It carries the members' incarnations as the leader
 // knows them.
 type alter struct {
-	*settings
+	settings     *settings
 	config       // the configuration to change
 	inSync       set
 	incarnations []int
@@ -118,10 +118,10 @@ type alter struct {
 func (alter) Kind() string  { return "alter" }
 func (m alter) Key() string { return m.number() }
 func (m alter) Text() string {
-	text := "in sync " + m.formatSet(m.inSync)
+	text := "in sync " + m.settings.formatSet(m.inSync)
 	for _, i := range m.inSync.Members() {
 		if m.incarnations[i] > 0 {
-			text += ", life " + strconv.Itoa(m.incarnations[i]) + " of " + string(m.members[i])
+			text += ", life " + strconv.Itoa(m.incarnations[i]) + " of " + string(m.settings.members[i])
 		}
 	}
 	return text
@@ -130,7 +130,7 @@ func (m alter) Text() string {
 // assign sends a member the configuration. It names the member's incarnation, so that a restarted
 // member can ignore it.
 type assign struct {
-	*settings
+	settings *settings
 	config
 	incarnation int
 }
@@ -255,9 +255,9 @@ func (m readOK) Text() string { return m.text }
 
 // refused rejects a request, with the reason and the sender's configuration.
 type refused struct {
-	*settings
-	id, why string
-	config  config
+	settings *settings
+	id, why  string
+	config   config
 }
 
 func (refused) Kind() string  { return "refused" }
@@ -268,9 +268,9 @@ func (m refused) Text() string {
 
 // located answers locate.
 type located struct {
-	*settings
-	id     string
-	config config
+	settings *settings
+	id       string
+	config   config
 }
 
 func (located) Kind() string   { return "located" }

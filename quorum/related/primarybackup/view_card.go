@@ -250,19 +250,19 @@ func (m whereEnds) Chip() engine.Chip {
 // Chip returns the label of a new configuration. It shows the part that matters in the modelled system.
 // Where there are two wordings, the second is for a narrow label.
 func (m assign) Chip() engine.Chip {
-	inSync := m.formatInOrder(m.leader, m.inSync)
+	inSync := m.settings.formatInOrder(m.leader, m.inSync)
 	leader := "leader " + string(m.leader)
 	if m.leader == "" {
 		leader = "no leader"
 	}
 
 	switch {
-	case m.chain: // HDFS: the members of the pipeline
+	case m.settings.chain: // HDFS: the members of the pipeline
 		return epochChip("config", m.epoch, inSync)
-	case m.inPlace: // GFS: the epoch is the chunk version
+	case m.settings.inPlace: // GFS: the epoch is the chunk version
 		version := "v" + strconv.Itoa(m.epoch)
 		return epochChip("config", m.epoch, version+", "+leader, version)
-	case m.push: // RabbitMQ
+	case m.settings.push: // RabbitMQ
 		return epochChip("config", m.epoch, leader)
 	default: // Kafka
 		return epochChip("config", m.epoch, leader+", ISR "+inSync, leader)
@@ -274,7 +274,7 @@ func (m epochEnd) Chip() engine.Chip {
 }
 func (m tooFar) Chip() engine.Chip { return epochChip("log ends", m.epoch, "at "+strconv.Itoa(m.end)) }
 func (m alter) Chip() engine.Chip {
-	return epochChip("alter ISR", m.epoch, m.describeChange(m.config.inSync, m.inSync))
+	return epochChip("alter ISR", m.epoch, m.settings.describeChange(m.config.inSync, m.inSync))
 }
 func (recruit) Chip() engine.Chip   { return epochChip("add replica", noEpoch) }
 func (m discard) Chip() engine.Chip { return epochChip("delete copy", m.epoch) }

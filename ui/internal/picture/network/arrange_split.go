@@ -59,7 +59,7 @@ func areAll(hosts []*host, holds func(*host) bool) bool {
 // chooseSplitStack returns a layout of logs with the last client below the servers, or nil if none has room for a wall.
 // The wall is worth a line of the servers.
 func (a *arranger) chooseSplitStack() *rowStack {
-	if !a.hasSplit || !a.hasLogs() || a.w < minRowsWidth {
+	if !a.net.hasSplit || !a.net.hasLogs() || a.w < minRowsWidth {
 		return nil
 	}
 
@@ -80,14 +80,14 @@ func (a *arranger) chooseSplitStack() *rowStack {
 
 // clientBelow returns the client whose row follows those of the servers, or nil.
 func (s *rowStack) clientBelow() *host {
-	if !s.hasSplit || (s.clientLayout != stackedClients && !s.leavesGrid) {
+	if !s.arranger.net.hasSplit || (s.clientLayout != stackedClients && !s.leavesGrid) {
 		return nil
 	}
 
-	hasRoomForWall := s.gap > 0 || s.cardHeights[s.peers] >= framedHeight
+	hasRoomForWall := s.gap > 0 || s.cardHeights[s.arranger.net.peers] >= framedHeight
 	if !hasRoomForWall {
 		return nil
 	}
-	clients := s.outsiders()
+	clients := s.arranger.net.outsiders()
 	return clients[len(clients)-1]
 }

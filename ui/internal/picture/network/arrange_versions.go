@@ -120,8 +120,8 @@ func (n *Network) measureKeyColumns(contents []*content, keys []string) []int {
 // leastVersionLines returns the lines in which a card of a width shows as many keys as the table would.
 func (a *arranger) leastVersionLines(cardWidth int) int {
 	const rightEdge = 1
-	room := a.versionRoom
-	tableWidth := a.newRowStack(stackedClients).cardWidth - a.peers.textIndent() - rightEdge - minRemarkWidth
+	room := a.net.versionRoom
+	tableWidth := a.newRowStack(stackedClients).cardWidth - a.net.peers.textIndent() - rightEdge - minRemarkWidth
 	columns := 1 + (tableWidth-room.column)/(cmp.Or(room.second, room.column)+keyGap)
 
 	keys := max(1, min(columns, room.keys, maxMeasuredKeys))

@@ -11,7 +11,7 @@ import (
 
 // growSmallestColumns returns the candidates for a picture that is larger than that of an 80×24 window, or else nil.
 func (a *arranger) growSmallestColumns(usual arrangement) (candidates []arrangement) {
-	smallest := &arranger{Network: a.Network, w: minWholeWordsWidth, h: maxSmallHeight, wraps: a.wraps}
+	smallest := &arranger{net: a.net, w: minWholeWordsWidth, h: maxSmallHeight, wraps: a.wraps}
 	if a.h < smallest.h || (a.w == smallest.w && a.h == smallest.h) {
 		return nil
 	}
@@ -22,7 +22,7 @@ func (a *arranger) growSmallestColumns(usual arrangement) (candidates []arrangem
 
 	grown := *a
 	grown.leastLines = map[*group]int{}
-	for _, g := range a.groups {
+	for _, g := range a.net.groups {
 		grown.leastLines[g] = g.innerOf(start.slots[g.hosts[0].index]).H
 	}
 
@@ -44,7 +44,7 @@ func (a *arranger) growSmallestColumns(usual arrangement) (candidates []arrangem
 // its words, then to the labels, and then to the cards that are wider in usual.
 func (a *arranger) growWidths(start, usual arrangement) map[*group]int {
 	widths, spare := map[*group]int{}, a.w-minWholeWordsWidth
-	for _, g := range a.groups {
+	for _, g := range a.net.groups {
 		card := start.slots[g.hosts[0].index]
 		for spare > 0 && a.gainsLettersIfWider(g, card) {
 			card.W++
@@ -54,16 +54,16 @@ func (a *arranger) growWidths(start, usual arrangement) map[*group]int {
 	}
 
 	spare = a.w
-	for i, g := range a.groups {
+	for i, g := range a.net.groups {
 		spare -= widths[g]
 		if g.role.Sink {
 			spare -= minSinkGap
 		} else if i > 0 {
-			spare -= a.wholeLabelGap()
+			spare -= a.net.wholeLabelGap()
 		}
 	}
 
-	for _, g := range a.groups {
+	for _, g := range a.net.groups {
 		more := max(0, min(spare, usual.slots[g.hosts[0].index].W-widths[g]))
 		widths[g] += more
 		spare -= more
@@ -75,5 +75,5 @@ func (a *arranger) growWidths(start, usual arrangement) map[*group]int {
 func (a *arranger) gainsLettersIfWider(g *group, s slot) bool {
 	hasWidestRow := g.innerOf(s).W >= g.wholeRowWidth()-frameWidth
 	keepsFields := hasWidestRow || a.keepsWords(g, s, shortword.Whole)
-	return !keepsFields || (!g.role.Sink && !a.keepsDecisions(g, s))
+	return !keepsFields || (!g.role.Sink && !a.net.keepsDecisions(g, s))
 }

@@ -26,8 +26,8 @@ func (a *arranger) rateService(c arrangement, keepsWords func(*group, slot, int)
 	callers, hub, decisions := true, true, true
 	ordinaryLabels, sinks, labels, sinkLabels := true, true, true, true
 
-	for i, g := range a.groups {
-		card, previous := c.slots[g.hosts[0].index], c.slots[a.groups[max(0, i-1)].hosts[0].index]
+	for i, g := range a.net.groups {
+		card, previous := c.slots[g.hosts[0].index], c.slots[a.net.groups[max(0, i-1)].hosts[0].index]
 		if !keepsWords(g, card, shortword.Card) {
 			s.level = -1
 		}
@@ -37,7 +37,7 @@ func (a *arranger) rateService(c arrangement, keepsWords func(*group, slot, int)
 		}
 		if g.role.Sink {
 			sinks = sinks && fields
-			sinkLabels = sinkLabels && previous.W >= a.wordRoom.label
+			sinkLabels = sinkLabels && previous.W >= a.net.wordRoom.label
 			continue
 		}
 
@@ -48,10 +48,10 @@ func (a *arranger) rateService(c arrangement, keepsWords func(*group, slot, int)
 		if i > 0 && gap < minWordGap {
 			s.level = -1
 		}
-		ordinaryLabels = ordinaryLabels && (i == 0 || gap >= a.ordinaryLabelGap())
-		labels = labels && (i == 0 || gap >= a.wholeLabelGap())
+		ordinaryLabels = ordinaryLabels && (i == 0 || gap >= a.net.ordinaryLabelGap())
+		labels = labels && (i == 0 || gap >= a.net.wholeLabelGap())
 
-		decisions = decisions && a.keepsDecisions(g, card)
+		decisions = decisions && a.net.keepsDecisions(g, card)
 		if g.role.Hub {
 			hub = hub && fields
 		} else {
@@ -94,22 +94,22 @@ func (n *Network) wholeDecisionWidth(g *group) int {
 func (a *arranger) keepsWords(g *group, s slot, wordWidth int) bool {
 	key := a.lossKeyOf(g, s)
 	key.hasWholeWords = wordWidth == shortword.Whole
-	if isKept, known := a.keptWords[key]; known {
+	if isKept, known := a.net.keptWords[key]; known {
 		return isKept
 	}
 
-	ft := a.newOverhangingFitter(g, s)
-	a.keptWords[key] = ft.width >= minInnerWidth && !slices.ContainsFunc(g.wordSamples, func(c *content) bool {
-		fit := ft.fitGroup([]*content{a.shortenCard(c, wordWidth, wordWidth)})[0]
+	ft := a.net.newOverhangingFitter(g, s)
+	a.net.keptWords[key] = ft.width >= minInnerWidth && !slices.ContainsFunc(g.wordSamples, func(c *content) bool {
+		fit := ft.fitGroup([]*content{a.net.shortenCard(c, wordWidth, wordWidth)})[0]
 		return fit.cut || fit.hidden > 0 || fit.form == bareForm
 	})
-	return a.keptWords[key]
+	return a.net.keptWords[key]
 }
 
 // cutsNoWord is keepsWords for cards that may leave out a minor row or a field's name. A card in a column shortens no
 // value of up to maxValueWidth for those.
 func (a *arranger) cutsNoWord(g *group, s slot, wordWidth int) bool {
-	if a.wordRoom.value > maxValueWidth {
+	if a.net.wordRoom.value > maxValueWidth {
 		return a.keepsWords(g, s, wordWidth)
 	}
 	return !a.losesData(g, s)
@@ -119,14 +119,14 @@ func (a *arranger) cutsNoWord(g *group, s slot, wordWidth int) bool {
 // room of s.
 func (a *arranger) losesData(g *group, s slot) bool {
 	key := a.lossKeyOf(g, s)
-	if isLost, known := a.lostData[key]; known {
+	if isLost, known := a.net.lostData[key]; known {
 		return isLost
 	}
 
 	ft := g.newFitter(s)
-	wf := wordFitter{Network: a.Network, fit: ft.fitGroup, keepsContext: true}
-	a.lostData[key] = ft.width < minInnerWidth || slices.ContainsFunc(g.wordSamples, func(c *content) bool {
+	wf := wordFitter{net: a.net, fit: ft.fitGroup, keepsContext: true}
+	a.net.lostData[key] = ft.width < minInnerWidth || slices.ContainsFunc(g.wordSamples, func(c *content) bool {
 		return wf.countLosses(wf.fit([]*content{c}), shortword.Whole).data > 0
 	})
-	return a.lostData[key]
+	return a.net.lostData[key]
 }

@@ -20,12 +20,12 @@ func (n *Network) PreferredWidth() int {
 	if n.roleGroup == nil || n.WholeWordsWidth() == 0 {
 		return 0
 	}
-	least, whole := (&arranger{Network: n, w: minWholeWordsWidth}).leastRoleWidths(), n.wholeRoleWidths()
+	least, whole := (&arranger{net: n, w: minWholeWordsWidth}).leastRoleWidths(), n.wholeRoleWidths()
 	return max(usualRoleWidth, whole.role) + max(usualRoleGap, whole.gap) + max(usualReplicaWidth, whole.replica) + least.ring
 }
 
 func (n *Network) measureWholeWordsWidth() int {
-	a := &arranger{Network: n}
+	a := &arranger{net: n}
 	switch {
 	case n.peers == nil:
 		return n.wholeColumnsWidth()
@@ -53,9 +53,9 @@ func (n *Network) wholeColumnsWidth() (width int) {
 func (a *arranger) wholeTableWidth() int {
 	const maxWidth = maxGutter + maxRowWidth + maxCircleWidth
 
-	cardWidth := max(a.peers.wholeRowWidth()-frameWidth, a.wholeQuorumNoteWidth()) + a.peers.textIndent() + 1
+	cardWidth := max(a.net.peers.wholeRowWidth()-frameWidth, a.net.wholeQuorumNoteWidth()) + a.net.peers.textIndent() + 1
 	clientWidth := 0
-	for _, h := range a.outsiders() {
+	for _, h := range a.net.outsiders() {
 		for _, c := range h.group.wordSamples {
 			clientWidth = max(clientWidth, h.group.textIndent()+c.measureTightLine())
 		}
@@ -64,7 +64,7 @@ func (a *arranger) wholeTableWidth() int {
 	a.h = maxHeight
 	for a.w = minWholeWordsWidth; a.w < maxWidth; a.w++ {
 		s := a.newRowStack(stackedClients)
-		hasWholeLabels := gutterLabelLimit(s.gutterWidth) >= a.wordRoom.label
+		hasWholeLabels := gutterLabelLimit(s.gutterWidth) >= a.net.wordRoom.label
 		if hasWholeLabels && s.cardWidth >= cardWidth && s.cardWidth+s.ringWidth >= min(clientWidth, maxRowWidth) {
 			break
 		}

@@ -13,15 +13,15 @@ import (
 
 // judgeEntry compares an entry with the one that an observer knows to be committed at its index.
 func (t *logColumns) judgeEntry(log *logTail, index int, e engine.Entry) (fate entryFate) {
-	if e.Value != "" && !t.hidesOutcome() {
-		for fact := range t.World.Facts().With(log.chosen, itoa(index)) {
+	if e.Value != "" && !t.layer.hidesOutcome() {
+		for fact := range t.layer.World.Facts().With(log.chosen, itoa(index)) {
 			if fact.Value == e.Value {
 				return committedEntry
 			}
 			fate = conflictingEntry
 		}
 	}
-	if fate != openEntry || e.Text == "" || (t.hidesOutcome() && !e.Committed) {
+	if fate != openEntry || e.Text == "" || (t.layer.hidesOutcome() && !e.Committed) {
 		return fate
 	}
 	for _, c := range t.cards {
@@ -45,12 +45,12 @@ func (n *Network) committedWord() string {
 
 // listUnapplied returns the committed entries that the host whose service is shown does not know to be committed.
 func (t *logColumns) listUnapplied() (texts []string) {
-	service := t.subject.Service
+	service := t.layer.subject.Service
 	if service == nil || service.Node == "" {
 		return nil
 	}
 
-	own := t.contents[t.byID[engine.NodeID(service.Node)].index].log
+	own := t.layer.contents[t.layer.byID[engine.NodeID(service.Node)].index].log
 	if own == nil {
 		return nil
 	}
@@ -58,7 +58,7 @@ func (t *logColumns) listUnapplied() (texts []string) {
 		isWrong := func(c *content) bool { return c.log.at(index).fault != "" }
 		text, _ := t.findCommitted(index)
 		if e := own.at(index); text != "" && !e.Committed && !e.differs() && !slices.ContainsFunc(t.cards, isWrong) {
-			texts = append(texts, t.shortenText(text, maxEntryWidth))
+			texts = append(texts, t.layer.shortenText(text, maxEntryWidth))
 		}
 	}
 	return texts
@@ -71,13 +71,13 @@ func (t *logColumns) judgeEntries() {
 			c.log.entries[i].fate = t.judgeEntry(c.log, c.log.first+i, e.Entry)
 		}
 	}
-	if !t.hasViolation() {
+	if !t.layer.hasViolation() {
 		return
 	}
 
 	var declared []subject.WrongEntries
-	for _, property := range narrate.Violations(t.At) {
-		if wrong, ok := t.At.Score[property].Evidence.(subject.WrongEntries); ok {
+	for _, property := range narrate.Violations(t.layer.At) {
+		if wrong, ok := t.layer.At.Score[property].Evidence.(subject.WrongEntries); ok {
 			declared = append(declared, wrong)
 		}
 	}
@@ -127,7 +127,7 @@ func (t *logColumns) judgeCommit(e *logEntry, index int, leader *content) string
 // ballots, because then even a leader's log may have gaps.
 func (t *logColumns) findNewestLeader() (newest *content) {
 	for _, c := range t.cards {
-		if c.leads && !t.hasBallots() && (newest == nil || c.round > newest.round) {
+		if c.leads && !t.layer.hasBallots() && (newest == nil || c.round > newest.round) {
 			newest = c
 		}
 	}
@@ -137,7 +137,7 @@ func (t *logColumns) findNewestLeader() (newest *content) {
 // findCommitted reports whether an observer knows that an index is committed, and returns its entry if a log has it.
 // If a violation has committed several, it names none of them.
 func (t *logColumns) findCommitted(index int) (text string, isCommitted bool) {
-	if t.hidesOutcome() {
+	if t.layer.hidesOutcome() {
 		return "", false
 	}
 	if t.isCommittedTwice(index) {
@@ -149,13 +149,13 @@ func (t *logColumns) findCommitted(index int) (text string, isCommitted bool) {
 			return t.nameEntry(index, cmp.Or(e.learned, e.Text), cmp.Or(e.learnedValue, e.Value)), true
 		}
 	}
-	return "", t.hasCommitFact(t.World, index)
+	return "", t.hasCommitFact(t.layer.World, index)
 }
 
 // isCommittedTwice reports whether different entries were committed at an index. Without facts, only the logs can tell.
 func (t *logColumns) isCommittedTwice(index int) bool {
 	first := ""
-	for fact := range t.World.Facts().With(t.cards[0].log.chosen, itoa(index)) {
+	for fact := range t.layer.World.Facts().With(t.cards[0].log.chosen, itoa(index)) {
 		first = cmp.Or(first, fact.Value)
 		if fact.Value != first {
 			return true
@@ -173,7 +173,7 @@ func (t *logColumns) hasDispute(index int) bool {
 // when the first host learns it.
 func (t *logColumns) isJustCommitted(index int) bool {
 	wasKnown := func(c *content) bool { return c.log.at(index).isKnown() && !c.log.at(index).isJustLearned }
-	return t.Before != nil && t.Compared == nil && !t.hasCommitFact(t.Before, index) && !slices.ContainsFunc(t.cards, wasKnown)
+	return t.layer.Before != nil && t.layer.Compared == nil && !t.hasCommitFact(t.layer.Before, index) && !slices.ContainsFunc(t.cards, wasKnown)
 }
 
 // hasCommitFact reports whether a state has the fact that an index is committed.
@@ -187,7 +187,7 @@ func (t *logColumns) hasCommitFact(w *engine.World, index int) bool {
 // noteReplaced gives each log the entries that it has lost in the recent steps.
 func (cl *cardLayer) noteReplaced(contents []*content) {
 	for _, s := range cl.recent {
-		h := cl.byID[s.Choice.Actor()]
+		h := cl.byID[s.step.Choice.Actor()]
 		if h != nil && contents[h.index].log != nil && contents[h.index].log.replaced == nil {
 			log := contents[h.index].log
 			log.replaced, log.isJustReplaced = cl.findReplaced(s, h), s.isTold || s.fresh
@@ -197,11 +197,11 @@ func (cl *cardLayer) noteReplaced(contents []*content) {
 
 // findReplaced returns the entries that a step has removed from a host's log or overwritten.
 func (cl *cardLayer) findReplaced(s recentStep, h *host) (replaced []oldEntry) {
-	if replaced, known := cl.replacements[s.Step]; known {
+	if replaced, known := cl.replacements[s.step]; known {
 		return replaced
 	}
-	r := &reader{Network: cl.Network, View: &View{}}
-	before, after := r.buildContent(s.From, h, r.readNodes(s.From, h)).log, r.buildContent(s.after, h, r.readNodes(s.after, h)).log
+	r := &reader{net: cl.Network, View: &View{}}
+	before, after := r.buildContent(s.step.From, h, r.readNodes(s.step.From, h)).log, r.buildContent(s.after, h, r.readNodes(s.after, h)).log
 	for index := before.last(); before != nil && after != nil && index >= max(before.first, after.first); index-- {
 		if old := before.at(index).Entry; conflicts(old, after.at(index).Entry) || (old.Text != "" && index > after.last()) {
 			replaced = append(replaced, oldEntry{old, index})
@@ -211,6 +211,6 @@ func (cl *cardLayer) findReplaced(s recentStep, h *host) (replaced []oldEntry) {
 	if cl.replacements == nil || len(cl.replacements) == maxLooks {
 		cl.replacements = map[*engine.Step][]oldEntry{}
 	}
-	cl.replacements[s.Step] = replaced
+	cl.replacements[s.step] = replaced
 	return replaced
 }

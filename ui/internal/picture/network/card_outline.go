@@ -17,12 +17,12 @@ func (t *versionTable) addOutline() {
 		return
 	}
 
-	lastHost := t.peers.hosts[len(t.peers.hosts)-1]
+	lastHost := t.layer.peers.hosts[len(t.layer.peers.hosts)-1]
 	bottom, hasBottomEdge := t.findOutlineBottom(lastHost)
-	top := t.plan.heading.Y
-	left := t.boxes[lastHost.index].X
+	top := t.layer.plan.heading.Y
+	left := t.layer.boxes[lastHost.index].X
 
-	t.pic.Outlines = append(t.pic.Outlines, Outline{
+	t.layer.pic.Outlines = append(t.layer.pic.Outlines, Outline{
 		X: left, Y: top, W: t.right - left + 1, H: bottom - top + 1, // right and bottom are inclusive
 		Dividers: t.findDividers(),
 		IsOpen:   !hasBottomEdge,
@@ -31,7 +31,7 @@ func (t *versionTable) addOutline() {
 
 // findOutlineBottom returns the line in which the table's frame ends, and whether an edge can be drawn there.
 func (t *versionTable) findOutlineBottom(lastHost *host) (y int, hasEdge bool) {
-	card := t.boxes[lastHost.index]
+	card := t.layer.boxes[lastHost.index]
 	lastLine := card.Y + card.H - 1
 	lineBelow := lastLine + 1
 
@@ -44,7 +44,7 @@ func (t *versionTable) findOutlineBottom(lastHost *host) (y int, hasEdge bool) {
 	switch {
 	case isLastLineBlank && isTall:
 		return lastLine, true
-	case t.room.isFree(card.X, lineBelow, card.W):
+	case t.layer.room.isFree(card.X, lineBelow, card.W):
 		return lineBelow, true
 	case isLastLineBlank: // a short card gives up its line as a last resort
 		return lastLine, true
@@ -55,19 +55,19 @@ func (t *versionTable) findOutlineBottom(lastHost *host) (y int, hasEdge bool) {
 // findDividers returns the y of each horizontal line between two replicas in the table. A divider needs a line that
 // has no text and no partition wall, and that is likely to stay free, so that the divider does not flicker.
 func (t *versionTable) findDividers() (dividers []int) {
-	hosts := t.peers.hosts
+	hosts := t.layer.peers.hosts
 	for i := 1; i < len(hosts); i++ {
 		upper, lower := hosts[i-1], hosts[i]
-		upperY := t.boxes[upper.index].Y
-		lowerY := t.boxes[lower.index].Y
+		upperY := t.layer.boxes[upper.index].Y
+		lowerY := t.layer.boxes[lower.index].Y
 		y := lowerY - 1
 
 		hasText := y < t.textEnds[upper.index]
-		hasWall := t.rowSides != nil && slices.Contains(t.rowSides.wallRows, y)
+		hasWall := t.layer.rowSides != nil && slices.Contains(t.layer.rowSides.wallRows, y)
 
 		// A short card needs this line whenever a remark such as "write quorum" appears. An idle replica gets no remarks.
 		isShort := lowerY-upperY < framedHeight
-		wouldFlicker := isShort && !t.plan.idle.contains(upper)
+		wouldFlicker := isShort && !t.layer.plan.idle.contains(upper)
 
 		if !hasText && !hasWall && !wouldFlicker {
 			dividers = append(dividers, y)

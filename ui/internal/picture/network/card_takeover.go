@@ -30,7 +30,7 @@ func (f *facts) declaredTakeover(id engine.NodeID) []subject.OpenSlot {
 // the caption still tells the takeover, or the leader has ignored a report.
 func (t *logColumns) readTakeover(c *content) []subject.OpenSlot {
 	id := c.host.nodes[0]
-	slots := t.declaredTakeover(id)
+	slots := t.layer.declaredTakeover(id)
 	if slots == nil || slots[0].Reports == nil || !c.hasActiveRound { // a preempted candidate has none
 		return nil
 	}
@@ -40,12 +40,12 @@ func (t *logColumns) readTakeover(c *content) []subject.OpenSlot {
 		return other != c && slices.ContainsFunc(other.log.entries, isNew)
 	}
 	isTakeover := func(s recentStep) bool {
-		return s.isTold && s.Choice.Actor() == id && s.Quorums != nil && s.Quorums[0].Reads
+		return s.isTold && s.step.Choice.Actor() == id && s.step.Quorums != nil && s.step.Quorums[0].Reads
 	}
 	isIgnored := func(s subject.OpenSlot) bool {
 		return s.Highest.Text != "" && s.Proposal.Text != "" && s.Proposal.Value != s.Highest.Value
 	}
-	if slices.ContainsFunc(t.cards, hasVoted) && !slices.ContainsFunc(t.recent, isTakeover) && !slices.ContainsFunc(slots, isIgnored) {
+	if slices.ContainsFunc(t.cards, hasVoted) && !slices.ContainsFunc(t.layer.recent, isTakeover) && !slices.ContainsFunc(slots, isIgnored) {
 		return nil
 	}
 	return slots
@@ -57,7 +57,7 @@ func (t *logColumns) describeTakeover(slots []subject.OpenSlot, count int) (line
 	for _, slot := range slots {
 		reports, conclusions, summaries := t.describeSlot(slot)
 		switch number := "#" + itoa(slot.Index); {
-		case t.HasOpenQuestion: // the conclusion may be the answer
+		case t.layer.HasOpenQuestion: // the conclusion may be the answer
 			lines = append(lines, reports)
 		case count >= 2*len(slots):
 			lines = append(lines, reports, conclusions)
@@ -65,10 +65,10 @@ func (t *logColumns) describeTakeover(slots []subject.OpenSlot, count int) (line
 			lines = append(lines, append([]Line{slices.Concat(reports[0], bold(" → "), conclusions[0])}, summaries...))
 		case slot.Highest.Text == "":
 			gaps = append(gaps, bold(number))
-			fills = append(fills, bold(number+" "+t.displayText(slot.Proposal.Text)))
+			fills = append(fills, bold(number+" "+t.layer.displayText(slot.Proposal.Text)))
 		default:
 			highest = append(highest, slices.Concat(bold(number+" "), t.formatVote(slot, slot.Highest)))
-			values = append(values, bold(number+" "+t.displayText(slot.Highest.Text)))
+			values = append(values, bold(number+" "+t.layer.displayText(slot.Highest.Text)))
 		}
 	}
 
@@ -105,9 +105,9 @@ func joinAfter(start string, items []Line) (line Line) {
 
 // formatVote returns a reported vote with its ballot. The vote that the leader proposes again is filled.
 func (t *logColumns) formatVote(slot subject.OpenSlot, vote engine.Entry) Line {
-	text := strings.TrimSpace(t.displayText(vote.Text) + " " + t.formatTag(vote.Tint))
-	if text != "" && vote == slot.Highest && slot.Proposal.Value == vote.Value && !t.HasOpenQuestion {
-		return Line{{Text: text, Style: t.tintHue(vote.Tint) | Filled | Bold}}
+	text := strings.TrimSpace(t.layer.displayText(vote.Text) + " " + t.formatTag(vote.Tint))
+	if text != "" && vote == slot.Highest && slot.Proposal.Value == vote.Value && !t.layer.HasOpenQuestion {
+		return Line{{Text: text, Style: t.layer.tintHue(vote.Tint) | Filled | Bold}}
 	}
 	return bold(cmp.Or(text, "no vote"))
 }
@@ -124,7 +124,7 @@ func (t *logColumns) describeSlot(slot subject.OpenSlot) (reports, conclusions, 
 		if r.Vote.Text != "" && r.Vote.Value != slot.Highest.Value {
 			rival = r.Vote
 		}
-		names[r.Vote] += t.byID[r.From].name + " "
+		names[r.Vote] += t.layer.byID[r.From].name + " "
 	}
 
 	var named, unnamed []Line
@@ -142,7 +142,7 @@ func (t *logColumns) describeSlot(slot subject.OpenSlot) (reports, conclusions, 
 	}
 
 	var outcomes []string
-	highest, proposal, verdict := t.displayText(slot.Highest.Text), t.displayText(slot.Proposal.Text), "highest vote "
+	highest, proposal, verdict := t.layer.displayText(slot.Highest.Text), t.layer.displayText(slot.Proposal.Text), "highest vote "
 	switch {
 	case highest == "" && proposal == "":
 		outcomes, verdict = []string{"a gap so far"}, "no vote so far"
@@ -180,13 +180,13 @@ func (r *rowCard) drawTakeover(y int, bottom freeStretch, spare int) freeStretch
 		r.note = &cardNote{} // the decision is in these lines
 	}
 
-	count, isEdgeTaken := bottom.y-y, isRefusal || slices.Contains(r.wallRows, bottom.y)
+	count, isEdgeTaken := bottom.y-y, isRefusal || slices.Contains(r.layer.wallRows, bottom.y)
 	if !isEdgeTaken || (count == 0 && r.content.leads) { // a leader's decision always gets a line
 		count++
 	}
 
 	room := bottom.width() - 1
-	for _, wordings := range r.logs.describeTakeover(r.content.log.takeover, count) {
+	for _, wordings := range r.layer.logs.describeTakeover(r.content.log.takeover, count) {
 		shortest := wordings[len(wordings)-1].String()
 		if isHarm {
 			spare = r.note.format(room - Width(shortest+" ")).Width()
@@ -195,7 +195,7 @@ func (r *rowCard) drawTakeover(y int, bottom freeStretch, spare int) freeStretch
 			room -= spare + Width(" ")
 		}
 
-		wordings = append(wordings, bold(r.shortenText(shortest, room)))
+		wordings = append(wordings, bold(r.layer.shortenText(shortest, room)))
 		line := slices.Concat(bold(" "), wordings[slices.IndexFunc(wordings, func(line Line) bool { return line.Width() <= room })])
 		if line.Width() < bottom.width() {
 			line = append(line, bold(" ")...)

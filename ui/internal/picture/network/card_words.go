@@ -31,7 +31,7 @@ func (n *Network) newOverhangingFitter(g *group, s slot) *fitter {
 
 // wordFitter lays out cards whose long words may have to be shortened.
 type wordFitter struct {
-	*Network
+	net          *Network
 	fit          func([]*content) []fitted
 	keepsNames   bool // minor rows, further keys and the names of fields matter more than the letters beyond shortword.Card
 	keepsContext bool // a vector in a row of its own, such as a client's context, matters more than any letters
@@ -41,14 +41,14 @@ type wordFitter struct {
 // mislead, as a proposer's losing value does without "wanted". A store's values and a log's need no name.
 func (cl *cardLayer) newWordFitter(fit func([]*content) []fitted) wordFitter {
 	isInColumns := cl.peers == nil && !cl.hasLogs()
-	return wordFitter{Network: cl.Network, fit: fit, keepsNames: isInColumns || !cl.prefersWholeWords, keepsContext: true}
+	return wordFitter{net: cl.Network, fit: fit, keepsNames: isInColumns || !cl.prefersWholeWords, keepsContext: true}
 }
 
 // fitWords lays out cards. It shortens their words to shortword.Card if that saves something that countLosses counts,
 // and further only if that saves data.
 func (wf wordFitter) fitWords(cards []*content) []fitted {
 	best := wf.fit(cards)
-	if !wf.userWords.HasLong() {
+	if !wf.net.userWords.HasLong() {
 		return best
 	}
 
@@ -61,7 +61,7 @@ func (wf wordFitter) fitWords(cards []*content) []fitted {
 
 		short := make([]*content, len(cards))
 		for i, c := range cards {
-			short[i] = wf.shortenCard(c, width, width)
+			short[i] = wf.net.shortenCard(c, width, width)
 		}
 		if fits := wf.fit(short); lost.isWorseThan(wf.countLosses(fits, width)) {
 			best, bestWidth = fits, width
@@ -79,7 +79,7 @@ func (wf wordFitter) restoreWords(cards []*content, width int) []fitted {
 	short := make([]*content, len(cards))
 	cutWords := make([][]cardWord, len(cards))
 	for i, c := range cards {
-		short[i] = wf.shortenCardExcept(c, width, width, func(w cardWord) bool {
+		short[i] = wf.net.shortenCardExcept(c, width, width, func(w cardWord) bool {
 			if !slices.Contains(cutWords[i], w) {
 				cutWords[i] = append(cutWords[i], w)
 			}
@@ -95,7 +95,7 @@ func (wf wordFitter) restoreWords(cards []*content, width int) []fitted {
 		var kept []cardWord
 		for _, word := range cutWords[i] {
 			trial := slices.Clone(short)
-			trial[i] = wf.shortenCardExcept(c, width, width, func(w cardWord) bool { return w == word || slices.Contains(kept, w) })
+			trial[i] = wf.net.shortenCardExcept(c, width, width, func(w cardWord) bool { return w == word || slices.Contains(kept, w) })
 
 			fits := wf.fit(trial)
 			losesMore := wf.countLosses(fits, shortword.Card).isWorseThan(wf.countLosses(best, shortword.Card))

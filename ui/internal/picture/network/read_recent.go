@@ -22,7 +22,7 @@ const (
 
 // recentStep is a step whose effects are still marked.
 type recentStep struct {
-	*engine.Step
+	step      *engine.Step
 	number    int
 	decisions []explain.Decision
 	after     *engine.World
@@ -75,7 +75,7 @@ func (f *facts) appendStep(steps []recentStep, p *timeline.Point, isFresh bool) 
 	if step == nil {
 		return steps
 	}
-	return append(steps, recentStep{Step: step, number: p.Step, decisions: explain.Decisions(step), after: p.State(), fresh: isFresh})
+	return append(steps, recentStep{step: step, number: p.Step, decisions: explain.Decisions(step), after: p.State(), fresh: isFresh})
 }
 
 // findToldSteps returns the numbers of the first and the last step that the frame is about, or zeros if there is none.
@@ -89,7 +89,7 @@ func (f *facts) findToldSteps(recent []recentStep) (first, last int) {
 		return f.Caption.First, f.Caption.Step
 	}
 
-	isNews := func(s recentStep) bool { return s.isNotable() || len(s.Quorums) > 0 }
+	isNews := func(s recentStep) bool { return s.isNotable() || len(s.step.Quorums) > 0 }
 	if i := slices.IndexFunc(recent, isNews); i >= 0 && !f.HasCaption {
 		return recent[i].number, recent[i].number
 	}
@@ -102,4 +102,4 @@ func (s recentStep) isNotable() bool {
 }
 
 // lastStep returns the newest of the recent steps. There must be at least one.
-func (f *facts) lastStep() *engine.Step { return f.recent[0].Step }
+func (f *facts) lastStep() *engine.Step { return f.recent[0].step }

@@ -20,47 +20,47 @@ func DrawRecentSteps(c *canvas.Canvas, v *View) {
 	plain := *v
 	plain.SequenceOptions, plain.Focus = SequenceOptions{}, OnNext
 	s := newSequenceView(&plain)
-	s.Terse = true
-	room, first := s.SetCanvas(c)-s.CursorLength(), v.Point
+	s.diagram.Terse = true
+	room, first := s.diagram.SetCanvas(c)-s.diagram.CursorLength(), v.Point
 	var worlds []*engine.World
-	s.Moments = make([]diagram.Moment, 0, max(0, room))
+	s.diagram.Moments = make([]diagram.Moment, 0, max(0, room))
 	for p := v.Point; p.Parent != nil && p.Parent.World != nil && v.Point.Step-p.Step < maxLookBack; p = p.Parent {
 		if v.isRoutine(p) {
 			continue
 		}
 		m := s.momentAt(p.Step)
-		room -= s.MomentLength(&m)
-		if room < 0 && len(s.Moments) > 0 {
+		room -= s.diagram.MomentLength(&m)
+		if room < 0 && len(s.diagram.Moments) > 0 {
 			break
 		}
-		s.Moments, worlds, first = append(s.Moments, m), append(worlds, p.World), p.Parent
+		s.diagram.Moments, worlds, first = append(s.diagram.Moments, m), append(worlds, p.World), p.Parent
 	}
 	worlds = append(worlds, first.World)
-	if len(s.Moments) > 0 {
-		s.CurrentStep = s.Moments[0].Step
+	if len(s.diagram.Moments) > 0 {
+		s.diagram.CurrentStep = s.diagram.Moments[0].Step
 	}
-	slices.Reverse(s.Moments)
+	slices.Reverse(s.diagram.Moments)
 	slices.Reverse(worlds)
-	s.AddBars(worlds)
-	s.Bars = slices.DeleteFunc(s.Bars, func(b diagram.Bar) bool { return b.Kind == diagram.PendingBar })
+	s.diagram.AddBars(worlds)
+	s.diagram.Bars = slices.DeleteFunc(s.diagram.Bars, func(b diagram.Bar) bool { return b.Kind == diagram.PendingBar })
 	if first.Parent == nil { // later, lanes would come and go as the steps scroll
 		s.dropUnusedLanes()
 	}
-	s.Draw()
+	s.diagram.Draw()
 }
 
 // dropUnusedLanes removes the lanes that have no event, except those of which quorums consist.
 func (s *sequenceView) dropUnusedLanes() {
 	var members diagram.Moment
-	for i, lane := range s.Lanes {
+	for i, lane := range s.diagram.Lanes {
 		if slices.ContainsFunc(lane.Nodes, func(id engine.NodeID) bool { return s.sys.Role(id).Hub }) {
 			members.Dots = append(members.Dots, diagram.Dot{Lane: i})
 		}
 	}
-	if len(members.Dots) < len(s.Lanes) {
-		s.Next = &members // Keep spares the lanes of the next step
-		s.LimitLanes(0)
-		s.Next, s.Hidden = nil, 0
+	if len(members.Dots) < len(s.diagram.Lanes) {
+		s.diagram.Next = &members // Keep spares the lanes of the next step
+		s.diagram.LimitLanes(0)
+		s.diagram.Next, s.diagram.Hidden = nil, 0
 	}
 }
 

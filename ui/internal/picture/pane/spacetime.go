@@ -33,13 +33,13 @@ func DrawSequence(c *canvas.Canvas, v *View) {
 
 // sequenceView holds the working state of DrawSequence.
 type sequenceView struct {
-	v     *View
-	sys   *engine.System
-	hues  palette
-	line  []*timeline.Point
-	shift int // scroll offset in steps
-	cone  *causalCone
-	cells.Diagram
+	v       *View
+	sys     *engine.System
+	hues    palette
+	line    []*timeline.Point
+	shift   int // scroll offset in steps
+	cone    *causalCone
+	diagram cells.Diagram
 }
 
 func newSequenceView(v *View) *sequenceView {
@@ -47,7 +47,7 @@ func newSequenceView(v *View) *sequenceView {
 	if v.Focus != OnCluster { // there, the offset is that of a node's state
 		s.shift = v.Scroll
 	}
-	s.Diagram = cells.Diagram{
+	s.diagram = cells.Diagram{
 		Sequence:     diagram.NewSequence(v.World, v.Nodes()),
 		IsHorizontal: v.SequenceOptions.IsHorizontal,
 		Digits:       len(strconv.Itoa(len(s.line))),
@@ -71,12 +71,12 @@ func (s *sequenceView) selectedStep() int {
 func (s *sequenceView) drawDetailed(c *canvas.Canvas) {
 	if row := s.v.Row(); row != nil {
 		next := s.takeMoment(s.v.World, row.Choice)
-		s.Next = &next
+		s.diagram.Next = &next
 		if s.v.isAnimating(row.Choice) {
-			s.OnNextArrow = s.v.recordWay
+			s.diagram.OnNextArrow = s.v.recordWay
 		}
 	}
-	room, made := s.SetCanvas(c), map[int]diagram.Moment{}
+	room, made := s.diagram.SetCanvas(c), map[int]diagram.Moment{}
 	moment := func(i int) *diagram.Moment {
 		m, known := made[i]
 		if !known {
@@ -87,10 +87,10 @@ func (s *sequenceView) drawDetailed(c *canvas.Canvas) {
 	}
 	long := func(i int) (n int) {
 		if i > 0 {
-			n = s.MomentLength(moment(i))
+			n = s.diagram.MomentLength(moment(i))
 		}
-		if i == s.CurrentStep {
-			n += s.CursorLength()
+		if i == s.diagram.CurrentStep {
+			n += s.diagram.CursorLength()
 		}
 		return n
 	}
@@ -101,12 +101,12 @@ func (s *sequenceView) drawDetailed(c *canvas.Canvas) {
 	first = max(1, first)
 	worlds := []*engine.World{s.line[first-1].State()}
 	for i := first; i < len(s.line) && room > 0; i++ {
-		s.Moments = append(s.Moments, *moment(i))
+		s.diagram.Moments = append(s.diagram.Moments, *moment(i))
 		worlds = append(worlds, s.line[i].State())
 		room -= long(i)
 	}
-	s.AddBars(worlds)
-	s.Draw()
+	s.diagram.AddBars(worlds)
+	s.diagram.Draw()
 }
 
 // momentAt returns step i with the outcomes that may be shown.
@@ -119,10 +119,10 @@ func (s *sequenceView) momentAt(i int) diagram.Moment {
 		m.Text = s.cone.formatClock(s, i)
 	}
 	for _, e := range t.events {
-		if e.style.Role() == canvas.Danger && s.IsHorizontal { // only the name; the reason is shown elsewhere
+		if e.style.Role() == canvas.Danger && s.diagram.IsHorizontal { // only the name; the reason is shown elsewhere
 			e.text, _, _ = strings.Cut(e.text, ": ")
 		}
-		n := s.Note(e.glyph, e.text, e.node)
+		n := s.diagram.Note(e.glyph, e.text, e.node)
 		n.Good, n.Bad = e.style.Role() == canvas.Good, e.style.Role() == canvas.Danger
 		m.Notes = append(m.Notes, n)
 	}
@@ -131,7 +131,7 @@ func (s *sequenceView) momentAt(i int) diagram.Moment {
 
 // takeMoment returns the moment of a choice in a state, with its message named by View.Label.
 func (s *sequenceView) takeMoment(before *engine.World, c engine.Choice) diagram.Moment {
-	m := s.NewMoment(before, c)
+	m := s.diagram.NewMoment(before, c)
 	if label, _ := s.v.messageLabel(before, c); label != "" && m.Arrow != nil {
 		m.Text = label
 	}
@@ -145,17 +145,17 @@ func (s *sequenceView) showsClock(i int) bool {
 
 // momentLook returns the style of a step: dimmed after the cursor, highlighted if selected.
 func (s *sequenceView) momentLook(m *diagram.Moment) cells.Look {
-	if m == s.Next {
+	if m == s.diagram.Next {
 		return cells.Look{Ink: canvas.Muted, Target: RowTarget(s.v.Selected)}
 	}
 	l := cells.Look{Name: canvas.Frame, Target: PointTarget{s.line[m.Step]}, LabelsReceiver: s.showsClock(m.Step)}
-	if m.Step > s.CurrentStep {
+	if m.Step > s.diagram.CurrentStep {
 		l.Ink = canvas.Muted
 	}
 	if s.cone != nil {
 		l.Mark, l.Ink = s.cone.styleOf(m.Step)
 	}
-	if m.Step == s.CurrentStep {
+	if m.Step == s.diagram.CurrentStep {
 		l.Name = canvas.Select.Bold()
 	}
 	if m.Step == s.selectedStep() && (s.shift != 0 || s.cone != nil) {
@@ -167,7 +167,7 @@ func (s *sequenceView) momentLook(m *diagram.Moment) cells.Look {
 // laneLook returns the style of a lane's name.
 func (s *sequenceView) laneLook(l *diagram.Lifeline) cells.Look {
 	look := cells.Look{Name: canvas.Hue(l.Hue - 1).Bold(), Target: NodeTarget(l.Nodes[0])}
-	if slices.Contains(l.Nodes, s.v.Node) && !s.Terse {
+	if slices.Contains(l.Nodes, s.v.Node) && !s.diagram.Terse {
 		look.Name = look.Name.Underline()
 	}
 	return look
@@ -191,11 +191,11 @@ func (s SequenceOptions) StepsPerMark() int {
 // symbols for the legend.
 func (s *sequenceView) drawZoomedOut(c *canvas.Canvas) []mark {
 	per := s.v.SequenceOptions.StepsPerMark()
-	s.Cell = 1
-	if s.IsHorizontal && per == 1 {
-		s.Cell = 2
+	s.diagram.Cell = 1
+	if s.diagram.IsHorizontal && per == 1 {
+		s.diagram.Cell = 2
 	}
-	n := max(1, s.SetCanvas(c)/s.Cell)
+	n := max(1, s.diagram.SetCanvas(c)/s.diagram.Cell)
 	first := max(0, min(s.selectedStep()/per-n*2/3, (len(s.line)-1)/per+1-n)) * per
 	marks := s.v.stepMarks(s.line)
 	stateAt := func(step int) *engine.World {
@@ -205,23 +205,23 @@ func (s *sequenceView) drawZoomedOut(c *canvas.Canvas) []mark {
 		return s.line[step].State()
 	}
 	worlds := []*engine.World{stateAt(max(0, first-1))}
-	for i := first; i < len(s.line) && len(s.Moments) < n; i += per {
+	for i := first; i < len(s.line) && len(s.diagram.Moments) < n; i += per {
 		last, m := min(i+per, len(s.line))-1, diagram.Moment{Step: i}
 		switch {
 		case per == 1 && i > 0:
 			m = s.momentAt(i)
-		case i <= s.CurrentStep && s.CurrentStep <= last:
-			m.Step = s.CurrentStep
+		case i <= s.diagram.CurrentStep && s.diagram.CurrentStep <= last:
+			m.Step = s.diagram.CurrentStep
 		case i <= s.selectedStep() && s.selectedStep() <= last:
 			m.Step = s.selectedStep()
 		}
-		s.Moments = append(s.Moments, m)
+		s.diagram.Moments = append(s.diagram.Moments, m)
 		worlds = append(worlds, stateAt(last))
 	}
-	s.AddBars(worlds)
+	s.diagram.AddBars(worlds)
 	g := s.pickMarks(first, per)
-	s.Mark = g.markAt
-	s.Draw()
+	s.diagram.Mark = g.markAt
+	s.diagram.Draw()
 	return g.sortedMarks()
 }
 
@@ -266,35 +266,35 @@ func (v *View) causality() *timeline.Causes {
 
 // zoomedMarks holds, for each host and moment of a zoomed-out diagram, its most important step.
 type zoomedMarks struct {
-	*sequenceView
+	view *sequenceView
 	legend
 	byHost map[engine.HostID][]*stepMark // by moment
 }
 
 // pickMarks picks the marks for the steps from first on, with per steps in each moment.
 func (s *sequenceView) pickMarks(first, per int) *zoomedMarks {
-	g := &zoomedMarks{sequenceView: s, byHost: map[engine.HostID][]*stepMark{}}
+	g := &zoomedMarks{view: s, byHost: map[engine.HostID][]*stepMark{}}
 	line := s.v.stepMarks(s.line)
-	for i := max(1, first); i < min(len(line), first+per*len(s.Moments)); i++ {
+	for i := max(1, first); i < min(len(line), first+per*len(s.diagram.Moments)); i++ {
 		n, host := &line[i], line[i].host
 		if host == "" && n.p == s.v.Point { // the cursor must be visible even if its step has no host
-			host = s.sys.HostOf(s.Lanes[0].Nodes[0])
+			host = s.sys.HostOf(s.diagram.Lanes[0].Nodes[0])
 		}
 		if host == "" || s.v.hidesStep(n.p) {
 			continue
 		}
 		k := (i - first) / per
 		if g.byHost[host] == nil {
-			g.byHost[host] = make([]*stepMark, len(s.Moments))
+			g.byHost[host] = make([]*stepMark, len(s.diagram.Moments))
 		}
 		if at := &g.byHost[host][k]; *at == nil || s.importance(n) > s.importance(*at) {
 			*at = n
 		}
 	}
-	for k := range s.Moments {
-		for i, l := range s.Lanes {
+	for k := range s.diagram.Moments {
+		for i, l := range s.diagram.Lanes {
 			if all := g.byHost[s.sys.HostOf(l.Nodes[0])]; per > 1 && all != nil && all[k] != nil {
-				s.Moments[k].Dots = append(s.Moments[k].Dots, diagram.Dot{Lane: i})
+				s.diagram.Moments[k].Dots = append(s.diagram.Moments[k].Dots, diagram.Dot{Lane: i})
 			}
 		}
 	}
@@ -330,27 +330,27 @@ func (s *sequenceView) importance(step *stepMark) int {
 
 // markAt returns the mark of lane l in a moment, if it has one.
 func (z *zoomedMarks) markAt(moment int, l *diagram.Lifeline) (cells.Look, bool) {
-	all := z.byHost[z.sys.HostOf(l.Nodes[0])]
+	all := z.byHost[z.view.sys.HostOf(l.Nodes[0])]
 	if all == nil || all[moment] == nil {
 		return cells.Look{}, false
 	}
 	n := all[moment]
 	m := n.mark
 	switch {
-	case n.p == z.v.Point:
+	case n.p == z.view.v.Point:
 		m = hereMark
-	case z.v.isAnimationTarget(n.p):
+	case z.view.v.isAnimationTarget(n.p):
 		m = plainMark
 	}
 	z.useMark(m)
 	st := m.style
 	if st == canvas.Plain {
-		st, _ = z.hues.mentionedStyle(n.p.Choice.Key)
+		st, _ = z.view.hues.mentionedStyle(n.p.Choice.Key)
 	}
 	switch {
-	case z.cone != nil:
-		_, st = z.cone.styleOf(n.p.Step)
-	case n.p.Step > z.CurrentStep:
+	case z.view.cone != nil:
+		_, st = z.view.cone.styleOf(n.p.Step)
+	case n.p.Step > z.view.diagram.CurrentStep:
 		st = canvas.Muted
 	}
 	return cells.Look{Mark: m.glyph, Ink: st, Target: PointTarget{n.p}}, true

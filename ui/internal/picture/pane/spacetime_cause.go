@@ -28,7 +28,7 @@ type causalCone struct {
 func (s *sequenceView) newCone() *causalCone {
 	k := &causalCone{Causes: s.v.causality(), at: s.selectedStep()}
 	k.relation = k.Cone(k.at)
-	for _, l := range s.Lanes {
+	for _, l := range s.diagram.Lanes {
 		k.hosts = append(k.hosts, s.sys.HostOf(l.Nodes[0]))
 	}
 	return k

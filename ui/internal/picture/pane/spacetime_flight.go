@@ -130,11 +130,11 @@ func (s *sequenceView) appendParcels(f *footer, head string, all []diagram.Messa
 // cachedParcels returns the messages in flight at the cursor.
 func (s *sequenceView) cachedParcels() []diagram.MessageGroup {
 	if s.v.Cache == nil {
-		return s.GroupInFlight(s.v.World)
+		return s.diagram.GroupInFlight(s.v.World)
 	}
 	now := &s.v.Cache.frame
 	if now.parcels == nil {
-		all := s.GroupInFlight(s.v.World)
+		all := s.diagram.GroupInFlight(s.v.World)
 		now.parcels = &all
 	}
 	return *now.parcels

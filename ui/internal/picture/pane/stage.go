@@ -93,7 +93,7 @@ const stageMargins = 2
 // is cut to the preferred number of rows, unless the view asks for the whole.
 func stageLines(v *View, w, h, preferredRows int) []line {
 	textWidth := w - stageMargins
-	s := &stage{View: v, w: w, h: h, preferredRows: preferredRows}
+	s := &stage{view: v, w: w, h: h, preferredRows: preferredRows}
 	if v.ShowsAllActions {
 		s.preferredRows = h
 	}
@@ -107,7 +107,7 @@ func stageLines(v *View, w, h, preferredRows int) []line {
 	}
 
 	withHeadline := s.appendOutcomes(out)
-	if !s.author.explainsStep() || s.showsOnlyAuthorText() {
+	if !s.author.explainsStep() || s.view.showsOnlyAuthorText() {
 		return withHeadline
 	}
 
@@ -122,7 +122,7 @@ func stageLines(v *View, w, h, preferredRows int) []line {
 // stage is the text of the projector's caption pane while it is laid out. All generated text comes from one caption, so that no
 // sentence appears twice.
 type stage struct {
-	*View
+	view          *View
 	w, h          int
 	preferredRows int
 
@@ -135,12 +135,12 @@ type stage struct {
 // chooseCaption returns the caption of the last step, whose headline lists all actions in their order. A concise view
 // has the caption from below a picture, but a violation remains an outcome, because its headline may give way.
 func (s *stage) chooseCaption() caption {
-	if s.isBeforeFirstStep() {
+	if s.view.isBeforeFirstStep() {
 		return caption{}
 	}
 
-	v := *s.View
-	if s.Concise {
+	v := *s.view
+	if s.view.Concise {
 		v.Terse = true
 		if !v.Running && v.Moment != nil && v.Moment.Kind == explain.Violation {
 			v.Moment = nil
@@ -170,19 +170,19 @@ func (v *View) stageContent(c caption, w int) *whatContent {
 func (s *stage) headline() []line {
 	// The viewer of a replay gets the author's note in place of the headline, but only during a pause. While the
 	// run moves, content has no note.
-	isPaused := !s.Running
-	if s.showsOnlyAuthorText() && isPaused {
+	isPaused := !s.view.Running
+	if s.view.showsOnlyAuthorText() && isPaused {
 		return s.content.blocks[narrationBlock].lines
 	}
 
 	text, style := s.step.Did, s.step.ink
-	if s.isBeforeFirstStep() {
-		text = narrate.Clean(s.Title)
+	if s.view.isBeforeFirstStep() {
+		text = narrate.Clean(s.view.Title)
 	}
 	if len(s.author.note) == 0 { // otherwise the note is the main text
 		style = style.Bold()
 	}
-	headline := s.formatHeadlineInStyle(text, style).wrap(s.w - stageMargins)
+	headline := s.view.formatHeadlineInStyle(text, style).wrap(s.w - stageMargins)
 
 	questionRows := len(s.author.question) + len(s.author.solution) // open or answered
 	if questionRows > 0 && len(headline)+len(s.author.note)+questionRows > maxQuestionLines {
@@ -195,11 +195,11 @@ func (s *stage) headline() []line {
 // concise view or at a key moment, the headline gives way if it makes the text too tall, or leaves no room for large letters.
 func (s *stage) keepsHeadline(with, without []line) bool {
 	switch {
-	case s.isBeforeFirstStep(): // the headline is the run's title
-		return !s.isShortCaption() || len(with) <= s.h
-	case s.isShortCaption():
+	case s.view.isBeforeFirstStep(): // the headline is the run's title
+		return !s.view.isShortCaption() || len(with) <= s.h
+	case s.view.isShortCaption():
 		return false
-	case !s.Concise && !s.showsMomentWhenPaused(false): // the note may refer to any of the actions
+	case !s.view.Concise && !s.view.showsMomentWhenPaused(false): // the note may refer to any of the actions
 		return true
 	case hasLargeLetters(without):
 		return hasLargeLetters(with) && len(with) <= s.preferredRows
@@ -250,19 +250,19 @@ func (s *stage) appendOutcomes(out []line) []line {
 func (s *stage) fitReason(usedRows int) []line {
 	whole := s.content.blocks[reasonBlock].lines
 	_, furtherActions := prose.CutSentence(s.step.Did)
-	listsActions := furtherActions != "" && !s.Running && !s.showsMomentWhenPaused(false)
+	listsActions := furtherActions != "" && !s.view.Running && !s.view.showsMomentWhenPaused(false)
 	switch rows := usedRows + len(whole); {
-	case s.isBeforeFirstStep() && rows <= s.h: // the scenario's summary
+	case s.view.isBeforeFirstStep() && rows <= s.h: // the scenario's summary
 		return whole
-	case s.Concise:
+	case s.view.Concise:
 	case rows <= s.preferredRows:
 		return whole
-	case s.ShowsAllActions, listsActions:
+	case s.view.ShowsAllActions, listsActions:
 		return nil
 	}
 
 	w := s.w - stageMargins
-	wrap := func(reason ranked.Text) []line { return s.addDate(s.reasonLines(reason.String(), w), w) }
+	wrap := func(reason ranked.Text) []line { return s.view.addDate(s.view.reasonLines(reason.String(), w), w) }
 	fits := func(reason ranked.Text) bool { return usedRows+len(wrap(reason)) <= s.preferredRows }
 	return wrap(s.content.reason.Fit(fits))
 }
@@ -277,7 +277,7 @@ func highlightAsBand(l line) line {
 // outcome, or if the note would no longer fit. In a concise view, only a decision or a violation may exceed the
 // preferred height.
 func (s *stage) largeOutcome(usedRows int) []line {
-	word := s.headlineWord(s.w)
+	word := s.view.headlineWord(s.w)
 	if word == nil {
 		return nil
 	}
@@ -285,7 +285,7 @@ func (s *stage) largeOutcome(usedRows int) []line {
 	letters := s.captionWord(word)
 	rows := usedRows + len(letters) + len(s.author.note) + len(s.author.instructions)
 	hasRoom := rows <= s.preferredRows
-	if word.isVerdict || !s.Concise {
+	if word.isVerdict || !s.view.Concise {
 		hasRoom = len(s.author.note) == 0 || rows <= s.h
 	}
 	if !hasRoom {
