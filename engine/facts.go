@@ -84,7 +84,7 @@ func (fs Facts) With(kind, key string) iter.Seq[Fact] {
 				return
 			}
 		}
-		for l := fs.byKey.get(hashKindAndKey(kind, key)); l != nil; l = l.next {
+		for l := lookUpInTrie(fs.byKey, hashKindAndKey(kind, key)); l != nil; l = l.next {
 			if l.fact.Kind == kind && l.fact.Key == key && !yield(l.fact) {
 				return
 			}
@@ -176,10 +176,10 @@ func (fs Facts) Has(f Fact) bool {
 	if slices.Contains(fs.fresh, f) {
 		return true
 	}
-	l := fs.byKey.get(hashKindAndKey(f.Kind, f.Key))
+	l := lookUpInTrie(fs.byKey, hashKindAndKey(f.Kind, f.Key))
 	if l != nil && l.n > maxLinearFacts {
 		t, _ := f.hash(nil)
-		l = fs.byFact.get(t)
+		l = lookUpInTrie(fs.byFact, t)
 	}
 	return l.contains(f)
 }
@@ -216,8 +216,8 @@ func (fs *Facts) extend(base int, ofStep []Fact) {
 // withFact returns the set with f added. f must not be in the set.
 func (fs Facts) withFact(f Fact) Facts {
 	hash := hashKindAndKey(f.Kind, f.Key)
-	about := fs.byKey.get(hash).prepend(f)
-	fs.byKey, fs.byFact = fs.byKey.set(hash, about), indexLongList(fs.byFact, about)
+	about := lookUpInTrie(fs.byKey, hash).prepend(f)
+	fs.byKey, fs.byFact = setInTrie(fs.byKey, hash, about), indexLongList(fs.byFact, about)
 	fs.n++
 	kinds := make([]factsOfKind, len(fs.kinds), len(fs.kinds)+1)
 	copy(kinds, fs.kinds)
@@ -241,7 +241,7 @@ func indexLongList(n *trie[factList], l *factList) *trie[factList] {
 	}
 	for more := l.n == maxLinearFacts+1; l != nil; l = l.next {
 		t, _ := l.fact.hash(nil)
-		n = n.set(t, n.get(t).prepend(l.fact))
+		n = setInTrie(n, t, lookUpInTrie(n, t).prepend(l.fact))
 		if !more {
 			break
 		}

@@ -68,7 +68,7 @@ func (q *messageQueue) appendLarge(list []Envelope) {
 	q.large = q.large.appendAll(list)
 	for i, e := range list {
 		at := q.addressOf(e.Message)
-		bucket := q.byAddress.get(at)
+		bucket := lookUpInTrie(q.byAddress, at)
 		if bucket == nil {
 			bucket = &rope{}
 		}
@@ -76,7 +76,7 @@ func (q *messageQueue) appendLarge(list []Envelope) {
 		if q.byLink {
 			more.queueHash = e.chainHash(bucket.queueHash)
 		}
-		q.byAddress = q.byAddress.set(at, more)
+		q.byAddress = setInTrie(q.byAddress, at, more)
 	}
 }
 
@@ -86,13 +86,13 @@ func (q *messageQueue) removeLarge(m *Message) {
 		return
 	}
 	at := q.addressOf(m)
-	bucket := q.byAddress.get(at)
+	bucket := lookUpInTrie(q.byAddress, at)
 	i, e := bucket.findSame(0, m)
 	rest := bucket.removeAt(i)
 	if q.byLink && rest != nil {
 		rest.queueHash = hashQueue(m.Link(), rest.toSlice(), 0)
 	}
-	q.byAddress = q.byAddress.set(at, rest)
+	q.byAddress = setInTrie(q.byAddress, at, rest)
 	i, _ = q.large.findSame(q.large.firstSentSince(e.Sent), m)
 	q.large = q.large.removeAt(i)
 	if q.large == nil {
@@ -122,7 +122,7 @@ func (q *messageQueue) findFirst(link uint32, kind, key string, match func(*Mess
 		}
 		return e, false
 	}
-	b := q.byAddress.get(q.hashAddress(link, kind, key))
+	b := lookUpInTrie(q.byAddress, q.hashAddress(link, kind, key))
 	for i := 0; b != nil && i < b.n; i++ {
 		if e := b.at(i); match(e.Message) {
 			return e, true
@@ -143,7 +143,7 @@ func (q *messageQueue) candidates(link uint32, kind, key string) []Envelope {
 	if q.large == nil || (!q.byLink && (kind == "" || key == "")) {
 		return q.messages()
 	}
-	if b := q.byAddress.get(q.hashAddress(link, kind, key)); b != nil {
+	if b := lookUpInTrie(q.byAddress, q.hashAddress(link, kind, key)); b != nil {
 		return b.toSlice()
 	}
 	return nil
@@ -155,7 +155,7 @@ func (q *messageQueue) queueHash(link uint32, skip int) uint64 {
 	if q.large == nil {
 		return hashQueue(link, q.small, skip)
 	}
-	switch b := q.byAddress.get(q.hashAddress(link, "", "")); {
+	switch b := lookUpInTrie(q.byAddress, q.hashAddress(link, "", "")); {
 	case b == nil:
 		return 0
 	case skip == 0:

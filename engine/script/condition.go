@@ -9,7 +9,6 @@ import (
 
 	"github.com/expr-lang/expr"
 	"github.com/expr-lang/expr/ast"
-	"github.com/expr-lang/expr/vm"
 
 	"synod/engine"
 	"synod/internal/usertext"
@@ -20,8 +19,7 @@ import (
 // can use the narration's placeholders {node}, {1}, {2} and so on, the previous state, as in
 // before(field({node}, "promised")), and functions about the run so far.
 type Condition struct {
-	program *vm.Program
-	machine vm.VM
+	program program
 	env     map[string]any
 	after   *view
 	before  *view
@@ -58,7 +56,7 @@ const beforeSuffix = " before"
 
 // CompileCondition compiles a condition for states of sys.
 func CompileCondition(text string, sys *engine.System) (*Condition, error) {
-	c := &Condition{machine: vm.VM{MemoryBudget: evalBudget}, after: &view{}, before: &view{}}
+	c := &Condition{after: &view{}, before: &view{}}
 	all := append(exprFunctions(), conditionFunctions()...)
 	c.env = newEnv(c.after, all)
 	bindAll(c.env, c.before, all, beforeSuffix)
@@ -68,11 +66,11 @@ func CompileCondition(text string, sys *engine.System) (*Condition, error) {
 		c.numArgs = max(c.numArgs, nth)
 		return placeholderNames[nth]
 	})
-	program, tree, err := compileProgram(text, sys, all, c.env, expr.AsBool(), expr.Patch(beforeRewriter{}))
+	compiled, tree, err := compileProgram(text, sys, all, c.env, expr.AsBool(), expr.Patch(beforeRewriter{}))
 	if err != nil {
 		return c, err
 	}
-	c.program = program
+	c.program = newProgram(compiled)
 	return c, checkConditionNames(tree, sys)
 }
 
@@ -137,9 +135,9 @@ func (c *Condition) Holds(said, now *Moment, y engine.Why) (bool, error) {
 		*c.before = view{w: said.Step.From, moment: said.Last, budget: evalBudget, trusted: true}
 	}
 	*c.after = view{w: now.World, moment: now, budget: evalBudget, trusted: true}
-	out, err := c.machine.Run(c.program, c.env)
+	out, err := c.program(c.env)
 	if err != nil {
-		return false, exprError(err)
+		return false, err
 	}
 	return out.(bool), nil
 }

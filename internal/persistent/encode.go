@@ -18,8 +18,8 @@ func (t tree) appendItems(b []byte, encode encoder) []byte {
 // appendItems appends the encoding of all items below n, and caches it. The last node of a level
 // caches nothing, because the next version of a growing map replaces it.
 func (n *node) appendItems(b []byte, encode encoder, isLast bool) []byte {
-	if cached := n.encoded.Load(); cached != nil {
-		return append(b, *cached...)
+	if cached, isCached := n.encoded.Load().([]byte); isCached {
+		return append(b, cached...)
 	}
 
 	start := len(b)
@@ -31,7 +31,7 @@ func (n *node) appendItems(b []byte, encode encoder, isLast bool) []byte {
 	}
 
 	if !isLast && len(b)-start <= maxCachedBytes {
-		n.encoded.Store(new(slices.Clone(b[start:])))
+		n.encoded.Store(slices.Clone(b[start:]))
 	}
 	return b
 }

@@ -118,3 +118,18 @@ func TestAppendingTheSameItemAgainCopiesNothing(t *testing.T) {
 		t.Errorf("allocations = %v, want 0", got)
 	}
 }
+
+func TestIncrementChangesNoEarlierCounts(t *testing.T) {
+	var none Counts
+	once, _ := none.Increment(7)
+	twice, _ := once.Increment(7)
+
+	for want, counts := range []Counts{none, once, twice} {
+		if _, got := counts.Increment(7); got != uint32(want+1) {
+			t.Errorf("got %d, want %d", got, want+1)
+		}
+		if _, got := counts.Increment(8); got != 1 {
+			t.Errorf("got %d for another key, want 1", got)
+		}
+	}
+}

@@ -66,7 +66,7 @@ type tablePosition struct {
 
 	// counts has the number of events so far in each series. A timer that is named after a request starts a
 	// new series, so a long run has too many to copy at every step.
-	counts persistent.Map[int, uint32]
+	counts persistent.Counts
 }
 
 // usesDrawTable reports whether the step to p takes its random durations from a table. Steps do so from the
@@ -151,15 +151,15 @@ func (sc *schedule) seedNext(series eventSeries) {
 
 // countEvent counts one more event of a series, and returns an ID that means "the n-th event of this series".
 func (c *tablePosition) countEvent(series eventSeries) eventID {
-	// A persistent map cannot have a struct as its key, so the shared table numbers the series.
+	// The counts cannot have a struct as their key, so the shared table numbers the series.
 	i, isKnown := c.table.seriesIndexes[series]
 	if !isKnown {
 		i = len(c.table.seriesIndexes)
 		c.table.seriesIndexes[series] = i
 	}
 
-	n := c.counts.Get(i) + 1
-	c.counts = c.counts.Set(i, n)
+	counts, n := c.counts.Increment(i)
+	c.counts = counts
 	return eventID{series, n}
 }
 

@@ -118,8 +118,8 @@ func mustParseColour(value string) ansi.Color {
 // Theme maps each role to a colour, and each style to its SGR escape sequence.
 type Theme struct {
 	colours [numRoles]color.Color
-	codes   *[numRoles * attributeCombos]atomic.Pointer[string] // cache for SGR
-	mono    bool                                                // no colours except the user's overrides
+	codes   *[numRoles * attributeCombos]atomic.Value // the cached results of SGR
+	mono    bool                                      // no colours except the user's overrides
 	// behind shaded styles, or nil; grey, because 256 colours include no dim hues
 	shade       color.Color
 	tints       [numRoles]color.Color // behind tints, where chosen by hand; findTint finds the others
@@ -162,18 +162,18 @@ func (t *Theme) StyleBackground(s Style) color.RGBA {
 
 // withNewCache returns a copy of t with an empty SGR cache.
 func (t Theme) withNewCache() *Theme {
-	t.codes = new([numRoles * attributeCombos]atomic.Pointer[string])
+	t.codes = new([numRoles * attributeCombos]atomic.Value)
 	return &t
 }
 
 // SGR returns the escape sequence that switches s on, or "" if none is needed.
 func (t *Theme) SGR(s Style) string {
 	at := &t.codes[s.cacheIndex()]
-	if code := at.Load(); code != nil {
-		return *code
+	if code, isCached := at.Load().(string); isCached {
+		return code
 	}
 	code := t.formatSGR(s)
-	at.Store(&code)
+	at.Store(code)
 	return code
 }
 
