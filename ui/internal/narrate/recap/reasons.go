@@ -41,7 +41,7 @@ func (s Summary) Explain(f Finding) string {
 			return JoinSentences(s.explainFailure(f), NameNode(w, f.Request[0].Client)+" sent "+f.Subject+" again")
 		}
 	case Redelivery:
-		return s.DescribeRemedies()
+		return s.describeRemedies()
 	case OtherChoice:
 		return s.explainDefeat(f.Instead)
 	case Waiting:
@@ -63,6 +63,8 @@ func (s Summary) Explain(f Finding) string {
 		return explainLockWait(slices.DeleteFunc(slices.Clone(s.line[1:]), isOtherStep))
 	case Stalled, OtherEnd, OtherAnswer, Duration:
 		return JoinSentences(s.explainHoldUp(f))
+	case Deposed:
+		return s.DescribeComeback()
 	case Takeover:
 		return cmp.Or(describeDisruptor(f.At, s.End), s.DescribeComeback(), s.describeInheritedLog(f))
 	}

@@ -19,9 +19,18 @@ import (
 // maxRemedies is how many steps a summary quotes.
 const maxRemedies = 2
 
-// DescribeRemedies returns sentences on how the cluster has made up for its faults, or "". They quote the first steps that
+// AddRemedies joins a sentence of [Summary.ExplainTolerance] with the remedies in the order of time. It may be about the last
+// state, or about a quorum soon after the fault.
+func (s Summary) AddRemedies(tolerance string) string {
+	if DescribeCapacity(s.End.State()) != "" {
+		return JoinSentences(s.describeRemedies(), tolerance)
+	}
+	return JoinSentences(tolerance, s.describeRemedies())
+}
+
+// describeRemedies returns sentences on how the cluster has made up for its faults, or "". They quote the first steps that
 // have applied one of [declare.Display.Remedies], or else name a restarted server that has caught up.
-func (s Summary) DescribeRemedies() string {
+func (s Summary) describeRemedies() string {
 	first := slices.IndexFunc(s.line[1:], isDisturbance)
 	if first < 0 {
 		return ""

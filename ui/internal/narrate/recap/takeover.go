@@ -78,19 +78,19 @@ func isDeaf(w *engine.World, id engine.NodeID) bool {
 	return canSend
 }
 
-// DescribeComeback returns a sentence if the line's only outage has cut off a minority, and a server has come back from it with
-// a higher term than that of a healthy leader, which has led to an election. Otherwise it returns "".
-func (s Summary) DescribeComeback() string {
+// readComeback adds a finding if the line's only outage has cut off a minority, and a server has come back from it with
+// a higher term than that of a healthy leader, which has led to an election.
+func (s *summarizer) readComeback() {
 	changes := slices.DeleteFunc(slices.Clone(s.line[1:]), func(p *timeline.Point) bool { return !changesOutage(p) })
 	if len(changes) != 2 || changes[1].Choice.Verb != engine.HealLink {
-		return ""
+		return
 	}
 
 	w, before, split := s.End.State(), changes[0].Parent.State(), changes[1].Parent.State()
 	former, elections := FindLeader(split), CountElections(split)
 	wasUndisturbed := former != "" && !outlook.Of(split).IsLeaderStuck && elections == CountElections(before)
 	if !wasUndisturbed || CountElections(w) == elections || CountTakeovers(split, w) > 1 {
-		return ""
+		return
 	}
 
 	returned := former
@@ -100,9 +100,19 @@ func (s Summary) DescribeComeback() string {
 			returned = n.ID
 		}
 	}
-	if returned == former {
+	if returned != former {
+		s.add(Finding{Kind: Deposed, Subject: string(returned), Instead: string(former), At: changes[1]})
+	}
+}
+
+// DescribeComeback returns the reason for a finding of the kind Deposed, or "" if the summary has none.
+func (s Summary) DescribeComeback() string {
+	i := slices.IndexFunc(s.Findings, func(f Finding) bool { return f.Kind == Deposed })
+	if i < 0 {
 		return ""
 	}
+
+	w, returned, former := s.End.State(), engine.NodeID(s.Findings[i].Subject), engine.NodeID(s.Findings[i].Instead)
 	return NameNode(w, returned) + " came back with a higher " + nameEpoch(w, former) + ", so " + NameNode(w, former) + " stepped down."
 }
 

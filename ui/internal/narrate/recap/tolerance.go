@@ -78,8 +78,12 @@ func describeQuorumWithout(p *timeline.Point, missed []engine.Choice) string {
 
 	sys := w.System()
 	name := func(id engine.NodeID) string { return NameNode(w, id) }
+	hasMissed := func(id engine.NodeID) bool {
+		return slices.ContainsFunc(missed, func(c engine.Choice) bool { return c.From == id || c.To == id })
+	}
 	for _, q := range step.Quorums {
-		if len(q.Nodes) == 0 {
+		// If all its members have missed a message too, the quorum is that of another attempt.
+		if !slices.ContainsFunc(q.Nodes, func(id engine.NodeID) bool { return !hasMissed(id) }) {
 			continue
 		}
 
@@ -87,8 +91,7 @@ func describeQuorumWithout(p *timeline.Point, missed []engine.Choice) string {
 		members, counter := prose.FormatEach(q.Nodes, name), cmp.Or(q.By, q.Nodes[0])
 		var absent []string
 		for _, n := range sys.Nodes() {
-			hasMissed := slices.ContainsFunc(missed, func(c engine.Choice) bool { return c.From == n.ID || c.To == n.ID })
-			isAffected := outlook.IsVoter(sys, n.ID) && n.Host != sys.HostOf(counter) && (hasMissed || !w.Connected(counter, n.ID))
+			isAffected := outlook.IsVoter(sys, n.ID) && n.Host != sys.HostOf(counter) && (hasMissed(n.ID) || !w.Connected(counter, n.ID))
 			if isAffected && !slices.Contains(members, name(n.ID)) && !slices.Contains(absent, name(n.ID)) {
 				absent = append(absent, name(n.ID))
 			}

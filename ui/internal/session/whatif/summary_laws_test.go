@@ -166,6 +166,9 @@ func (a *audit) confirms(f recap.Finding) bool {
 		})
 	case recap.Takeover:
 		return countReigns(a.w)-1 == f.Size && countReigns(f.At.State()) == countReigns(a.w)
+	case recap.Deposed:
+		split, elected := f.At.Parent.State(), a.w.System().Schema().Elected
+		return !split.Connected(engine.NodeID(f.Subject), engine.NodeID(f.Instead)) && a.w.Facts().Count(elected) > split.Facts().Count(elected)
 	case recap.Held:
 		return f.Size <= a.w.InFlight()
 	case recap.Handover:

@@ -243,6 +243,11 @@ var catalogue = []experiment{
 		lines: "c1 put k oak; play 10; crash dev3; c1 put k elm via dev1; play 15; restart dev3; c2 get k via dev3; play 15",
 		first: recap.Success, reason: "repaired",
 	},
+	{
+		name: "a follower of Raft comes back from a partition", config: "raft", seed: 1,
+		lines: "play 14; c1 append oak; play 10; partition S2; play 40; heal; play 30; c1 append elm; play 30",
+		first: recap.Deposed, value: "S2",
+	},
 }
 
 // perform returns a session in which the user has done the experiment.
@@ -342,11 +347,24 @@ func TestRequestThatTimesOutAtACutServerGetsItsReason(t *testing.T) {
 	}
 }
 
-func TestClosingLeadsWithTheLossOfAHealthyLeader(t *testing.T) {
-	const lines = "play 14; c1 append oak; play 10; partition S2; play 40; heal; play 30; c1 append elm; play 30"
-	deposed := Close(openAtEnd(t, experiment{config: "raft", seed: 1, lines: lines}.perform(t)))
-	expectText(t, deposed.Headline, "took over", "✓")
+func TestPreVoteKeepsTheLeader(t *testing.T) {
+	x := experiment{config: "raft pre-vote=true", seed: 1, lines: "play 14; partition S2; play 40; heal; play 30; c1 append elm; play 30"}
+	expectText(t, closeAndCheck(t, x.perform(t)), "has remained the leader", "took over")
+}
 
-	kept := Close(openAtEnd(t, experiment{config: "raft pre-vote=true", seed: 1, lines: lines}.perform(t)))
-	expectText(t, kept.Text(), "has remained the leader", "took over")
+func TestClosingOfASuccessLeadsWithTheUsersRead(t *testing.T) {
+	for config, lines := range map[string]string{
+		"quorum": "c1 put k oak; play 8; crash dev3; c1 put k elm via dev1; play 10; restart dev3; c2 get k via dev3; play 12",
+		"etcd":   "play 25; c1 put k elm; play 8; crash S1; play 65; c2 get k; play 20",
+	} {
+		closing := Close(openAtEnd(t, experiment{config: config, seed: 1, lines: lines}.perform(t)))
+		expectText(t, closing.Headline, "✓ c2's get(k) returned elm", "failed")
+	}
+}
+
+func TestQuorumOfAnotherProposerExplainsNoTolerance(t *testing.T) {
+	x := experiment{config: "paxos", seed: 14, lines: "P1 propose pear; step 6; delay P1>A1 accept; delay P1>A2 accept; delay P1>A3 accept; " +
+		"P2 propose fig; play 8; delay P1>A1 accept; delay P1>A2 accept; delay P1>A3 accept; play 15"}
+	closing := Close(openAtEnd(t, x.perform(t)))
+	expectText(t, joinSentences(closing.Headline, closing.Text()), "fig is chosen", "a quorum without")
 }

@@ -388,7 +388,7 @@ func requestClaims() []claim {
 		{`(✓ )?No request failed after the (?:first )?\w+\.`, func(o *oracle, _ []string) bool {
 			return len(o.listFailures()) > 0 && !o.hasStepDuringFailure(func(p *timeline.Point, _ *engine.Op) bool { return p.Step >= o.faults[0].Step })
 		}},
-		{`(No request [^,]+), (?:but|and) ((?:the [\w ]+ (?:was|changed)|some|a message|\w+ took) .+)`, func(o *oracle, m []string) bool {
+		{`(No request [^,]+), (?:but|and) ((?:the cluster|some|a message) .+)`, func(o *oracle, m []string) bool {
 			return o.isTrue(m[1]+".") && o.isTrue(narrate.Capitalize(m[2]))
 		}},
 		{requests + ` have not succeeded(?:, (.+))?\.`, func(o *oracle, m []string) bool {
@@ -417,7 +417,7 @@ func requestClaims() []claim {
 				return isLaterRead && slices.Contains(strings.Fields(op.Value), m[1])
 			})
 		}},
-		{request + ` returned ([^:]+?)(?:: .+|, which is stale)?\.`, func(o *oracle, m []string) bool {
+		{`(?:✓ )?` + request + ` returned ([^:]+?)(?:: .+|, which is stale)?\.`, func(o *oracle, m []string) bool {
 			return slices.ContainsFunc(o.listOps(m[1], engine.OK), func(op *engine.Op) bool { return areSame(strings.Fields(op.Value), splitList(m[2])) })
 		}},
 		{`(.+) are siblings\.`, func(o *oracle, m []string) bool {
@@ -565,6 +565,9 @@ func clusterClaims() []claim {
 		{`(\w+) took over\.`, func(o *oracle, m []string) bool { return o.isLeader(m[1]) && o.countTakeovers() == 1 }},
 		{`The former [\w ]+? (\w+) has not stepped down\.`, func(o *oracle, m []string) bool {
 			return o.hasLed(m[1]) && !o.isLeader(m[1]) && o.holds(`"`+m[1]+`" in leaders()`)
+		}},
+		{`(\w+) deposed the healthy \w+ (\w+)\.`, func(o *oracle, m []string) bool {
+			return o.isTrue(m[1] + " came back with a higher term, so " + m[2] + " stepped down.")
 		}},
 		{`(\w+) came back with a higher (?:term|ballot|epoch), so (\w+) stepped down\.`, func(o *oracle, m []string) bool {
 			hasFallen := func(p *timeline.Point) bool { return !outlook.ClaimsLeadership(p.State(), engine.NodeID(m[2])) }
