@@ -240,6 +240,55 @@ func TestLastReturnsToTheSlide(t *testing.T) {
 	quit(c.start("stale", "open", "--last"))
 }
 
+func TestNamedLectureIsResumedAfterAnotherRun(t *testing.T) {
+	testenv.NeedLong(t, "it starts several programs in terminals")
+	c := newClassroom(t)
+	list := filepath.Join(t.TempDir(), "monday.txt")
+	write := func(last string) {
+		c.must(os.WriteFile(list, []byte("# Monday\n== Alpha\n\none-round\n== Bravo\n\none-round\n== "+last+"\n"), 0o600))
+	}
+	quit := func(p *pseudoTerminal, keys string) {
+		p.send(keys + "q")
+		c.must(p.cmd.Wait())
+	}
+	takeBreak := func() { quit(c.start("stale", "open", "stale-read"), ":crash B\r") }
+
+	write("Charlie")
+	quit(c.start("Alpha", "present", list), ")l:crash A1\r")
+	takeBreak()
+	quit(c.start("with --last.", "present", list), "")
+	quit(c.start("stale", "open", "--last"), "")
+
+	p := c.start("A1 crashes", "open", list, "--last")
+	p.readThrough("PROPOSERS") // only the presenter layout has its caption above the picture
+	p.send("(").readThrough("Alpha")
+	quit(p, "))")
+
+	// The lecture has stopped on a slide. Another playlist has the same title.
+	other := filepath.Join(t.TempDir(), "monday.txt")
+	c.must(os.WriteFile(other, []byte("# Monday\none-round\n== Other\n"), 0o600))
+	quit(c.start("round", "present", other), "l:crash L1\r")
+	write("Corrected")
+
+	page := c.handOut(c.start("Bravo", "present", list, "--last"), ")l:crash A3\r)q")
+	c.expectCrashes(page, "A1 A3")
+	if text := c.readPage(page); !strings.Contains(text, "Alpha") || !strings.Contains(text, "Corrected") {
+		t.Error("the page lacks the first slide, or the corrected last one")
+	}
+}
+
+func TestLastRereadsThePlaylistAfterALookAtAnotherFile(t *testing.T) {
+	testenv.NeedLong(t, "it starts several programs in terminals")
+	c := newClassroom(t)
+	list := filepath.Join(t.TempDir(), "monday.txt")
+
+	c.must(os.WriteFile(list, []byte("== Alpha\n\n== Bravo\n"), 0o600))
+	c.must(c.start("Alpha", "present", list).send(")q").cmd.Wait())
+	c.must(c.start("stale", "open", "stale-read").send("q").cmd.Wait())
+	c.must(os.WriteFile(list, []byte("== Alpha\n\n== Corrected\n"), 0o600))
+	c.must(c.start("Corrected", "open", "--last").send("q").cmd.Wait())
+}
+
 func TestReleasedHandOutOfAnUnfinishedClassEndsWhereTheClassDid(t *testing.T) {
 	testenv.NeedLong(t, "it hands out a class")
 	c := newClassroom(t)

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"os"
 	"path/filepath"
 	"slices"
 
@@ -16,10 +17,6 @@ import (
 
 // rememberSource records which file or playlist is open, so that open --last can return to it.
 func (a *app) rememberSource(arg string) {
-	if a.screen.noRecord || (!a.hasScreen() && !a.usesLineMode()) {
-		return
-	}
-
 	kept := "" // for a pipe, a link, or a scenario, which its recordings name
 	switch t := runname.Find(arg, ""); {
 	case t.Kind == runname.Playlist:
@@ -28,7 +25,63 @@ func (a *app) rememberSource(arg string) {
 		kept, _ = filepath.Abs(t.Name)
 	}
 	a.screen.opened = kept
-	_ = userdata.KeepList(kept) // on failure, --last opens only the recording
+
+	if !a.screen.noRecord && (a.hasScreen() || a.usesLineMode()) {
+		_ = userdata.KeepList(kept) // on failure, --last opens only the recording
+	}
+}
+
+// findLastRun returns what --last may continue: a lecture or nil, and recordings in the order in which to try them. Unless name is "",
+// they are those of that playlist, file or scenario.
+func (a *app) findLastRun(name string) (*playlist.Shown, []userdata.Recording, error) {
+	recordings, err := userdata.ListByUse()
+	if err != nil || name == "" {
+		return findLastLecture(recordings), recordings, err
+	}
+
+	_, runName, list, err := a.loadScriptOrPlaylist(name)
+	if err != nil {
+		return nil, nil, err
+	}
+
+	var lecture *playlist.Shown
+	if list != nil {
+		lecture = findLectureOf(a.screen.shown.Source())
+	}
+	recordings = slices.DeleteFunc(recordings, func(r userdata.Recording) bool {
+		if list == nil {
+			return !r.Of(runName)
+		}
+		return lecture == nil || filepath.Base(r.Path) != filepath.Base(lecture.Position().Recording)
+	})
+
+	switch {
+	case lecture == nil && len(recordings) == 0:
+		return nil, nil, usageErrorf("there is no earlier run of %s; to begin one, leave out --last", name)
+	case len(recordings) == 0 && (!a.hasScreen() || a.usesLineMode()):
+		return nil, nil, usageErrorf("the last lecture of %s can only be continued on the full screen", name)
+	case len(recordings) == 0: // it has stopped on a slide, or that scene's recording is gone
+		at := lecture.Position()
+		lecture.MoveTo(playlist.Position{Index: at.Index, Name: at.Name})
+	}
+	a.rememberSource(name)
+	return lecture, recordings, nil
+}
+
+// findLectureOf returns the last lecture that was given from a playlist, or nil. The title counts only for a lecture without a
+// file, because the playlists of a course may share theirs.
+func findLectureOf(list playlist.Source) *playlist.Shown {
+	file, _ := os.Stat(list.File) // nil for a built-in playlist
+	for lecture := range playlist.SavedLectures() {
+		isOfList := lecture.Source().Title == list.Title
+		if own, err := os.Stat(lecture.Source().File); err == nil {
+			isOfList = os.SameFile(own, file)
+		}
+		if isOfList && lecture.HasBegun() {
+			return lecture
+		}
+	}
+	return nil
 }
 
 // findLastLecture returns the lecture that was the user's last run, or nil. recordings are those of userdata.ListByUse.
@@ -45,15 +98,14 @@ func findLastLecture(recordings []userdata.Recording) *playlist.Shown {
 	return nil
 }
 
-// restoreUnrecordedScene reopens the last lecture if it stopped on a scene without a recording, such as a slide, and
-// returns that scene. Otherwise it returns nil.
-func (a *app) restoreUnrecordedScene(recordings []userdata.Recording) *tui.Scene {
-	lecture := findLastLecture(recordings)
+// restoreUnrecordedScene reopens a lecture, which may be nil, if it stopped on a scene without a recording, such as a slide,
+// and returns that scene. Otherwise it returns nil.
+func (a *app) restoreUnrecordedScene(lecture *playlist.Shown) *tui.Scene {
 	if lecture == nil || lecture.Position().Recording != "" || !a.hasScreen() || a.usesLineMode() {
 		return nil
 	}
 
-	_, _, kept := a.loadKeptSource("")
+	_, _, kept := a.loadKeptSource(lecture, "")
 	isSaved := func(entry string) bool { return slices.Contains(lecture.Source().Entries, entry) }
 	list := a.restoreLecture(lecture, kept, kept != nil && slices.ContainsFunc(a.screen.shown.Source().Entries, isSaved))
 	if list == nil {
@@ -78,7 +130,7 @@ func findPosition(at playlist.Position, list []tui.Scene) int {
 	return index
 }
 
-// findLectureLayout returns the layout of a lecture's last recording. One that has none gets the presenter's.
+// findLectureLayout returns the layout of a lecture's last recording. If that is not known, it is the presenter's.
 func findLectureLayout(lecture *playlist.Shown, recordings []userdata.Recording) string {
 	if len(recordings) > 0 && lecture.IndexOf(recordings[0].Path) >= 0 {
 		if layout := userdata.KeptLayout(recordings[0].Path); slices.Contains(tui.Layouts, layout) {
@@ -88,25 +140,23 @@ func findLectureLayout(lecture *playlist.Shown, recordings []userdata.Recording)
 	return "presenter"
 }
 
-// mentionUnfinishedLecture tells the user of --last, if that would continue the playlist that is being opened.
+// mentionUnfinishedLecture tells the user of --last, if the last lecture of the playlist that is being opened has stopped midway.
 func (a *app) mentionUnfinishedLecture() {
-	recordings, _ := userdata.ListByUse() // without them, a lecture may still have stopped on a slide
-	last := findLastLecture(recordings)
-	if last == nil {
-		return
-	}
-
-	stopped, opened := last.Source(), a.screen.shown.Source()
-	isMidway := last.Position().Index < len(stopped.Entries)-1
-	if isMidway && stopped.IsSameAs(opened) {
-		a.lastWarning = cmp.Or(a.lastWarning, "To continue your last lecture instead, quit and run synod open --last.")
+	last := findLectureOf(a.screen.shown.Source())
+	if last != nil && last.Position().Index < len(last.Source().Entries)-1 {
+		a.lastWarning = cmp.Or(a.lastWarning, "To continue your last lecture instead, quit and run this command with --last.")
 	}
 }
 
-// loadKeptSource is loadScriptOrPlaylist for what rememberSource has recorded for a recording, which may be "". Its results
-// are zero if there is nothing.
-func (a *app) loadKeptSource(recording string) (s *script.Script, name string, list []tui.Scene) {
-	if kept := userdata.KeptList(recording); kept != "" {
+// loadKeptSource is loadScriptOrPlaylist for the file of a lecture, or else for what rememberSource has recorded. The lecture
+// may be nil, and the recording "". Its results are zero if there is nothing.
+func (a *app) loadKeptSource(lecture *playlist.Shown, recording string) (s *script.Script, name string, list []tui.Scene) {
+	kept := cmp.Or(a.screen.opened, userdata.KeptList(recording))
+	if lecture != nil && isRegularFile(lecture.Source().File) {
+		kept = lecture.Source().File
+	}
+
+	if kept != "" {
 		a.screen.opened = kept
 		if s, name, list, err := a.loadScriptOrPlaylist(kept); err == nil {
 			return s, name, list
@@ -116,15 +166,15 @@ func (a *app) loadKeptSource(recording string) (s *script.Script, name string, l
 }
 
 // restoreSource returns the script that r was recorded from, if its lecture or the remembered file or playlist still
-// has it. It reopens a playlist at that entry.
-func (a *app) restoreSource(r *userdata.Recording) *script.Script {
-	file, name, list := a.loadKeptSource(r.Path)
+// has it. It reopens a playlist at that entry. lecture is the one in which r was made, or nil.
+func (a *app) restoreSource(r *userdata.Recording, lecture *playlist.Shown) *script.Script {
+	file, name, list := a.loadKeptSource(lecture, r.Path)
 	if list != nil || !r.Of(name) {
 		file = nil
 	}
 
 	index := -1
-	if lecture := playlist.FindShown(r.Path); lecture != nil {
+	if lecture != nil {
 		list = a.restoreLecture(lecture, list, findSceneOf(r, list) >= 0)
 		index = lecture.IndexOf(r.Path)
 	}

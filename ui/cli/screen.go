@@ -213,7 +213,7 @@ func (a *app) openCommand() *cobra.Command {
 		a.applyParameterFlags()
 		a.adaptsSteps = isTerminal(a.out) && (isTerminal(a.in) || (a.hasScreen() && !a.screen.plain))
 		if last {
-			return a.continueLast(cmd.Flags().Changed("layout"))
+			return a.continueLast(strings.Join(args, ""), cmd.Flags().Changed("layout"))
 		}
 		if resolveName(args[0]).isOnlyCluster() && beside == "" {
 			return a.playCluster(args[0], playFlags{})
@@ -223,7 +223,7 @@ func (a *app) openCommand() *cobra.Command {
 
 	a.addPlainFlag(cmd)
 	addBesideFlag(cmd, &beside)
-	cmd.Flags().BoolVar(&last, "last", false, "continue the latest recording")
+	cmd.Flags().BoolVar(&last, "last", false, "continue your last run or, with a name, the last one of that name")
 	live.addTo(cmd)
 	a.addGoOnFlag(cmd)
 	a.addWithFlag(cmd)
@@ -269,10 +269,10 @@ func (a *app) presentCommand() *cobra.Command {
 func (a *app) validateOpenFlags(command string, args []string, last bool, beside string) error {
 	hasName := len(args) > 0
 	switch {
-	case last && hasName:
-		return usageErrorf("%s takes a name or --last, not both", command)
 	case last && len(a.with) > 0:
 		return usageErrorf("--with cannot be combined with --last, which continues an existing run")
+	case last && beside != "" && hasName:
+		return usageErrorf("--beside cannot be combined with --last, which continues an existing run")
 	case beside != "" && (last || !a.hasScreen()):
 		return usageErrorf("--beside needs a terminal and a scenario name")
 	case a.screen.plain && hasName && args[0] == "-":
@@ -355,15 +355,15 @@ func (a *app) addGoOnFlag(cmd *cobra.Command) {
 }
 
 // continueLast opens the readable recording that was used last, at its end, with its script, its playlist and,
-// unless one was given, its layout. It warns about any recordings that it skipped.
-func (a *app) continueLast(layoutGiven bool) error {
-	all, err := userdata.ListByUse()
+// unless one was given, its layout. It warns about any recordings that it skipped. name is as for findLastRun.
+func (a *app) continueLast(name string, layoutGiven bool) error {
+	a.allowDamaged, a.isResuming = true, true
+	lastLecture, all, err := a.findLastRun(name)
 	if err != nil {
 		return err
 	}
 
-	a.allowDamaged, a.isResuming = true, true
-	if scene := a.restoreUnrecordedScene(all); scene != nil {
+	if scene := a.restoreUnrecordedScene(lastLecture); scene != nil {
 		if !layoutGiven {
 			a.screen.layout = findLectureLayout(a.screen.shown, all)
 		}
@@ -390,7 +390,8 @@ func (a *app) continueLast(layoutGiven bool) error {
 		}
 		a.nameLastRecording(r)
 		a.screen.at = tui.AtEnd
-		file := a.restoreSource(&r)
+		lecture := playlist.FindShown(r.Path)
+		file := a.restoreSource(&r, lecture)
 		a.screen.source = session.SourceOf(s, file, r.Name, presets.Protocols())
 		if a.screen.source == nil && file != nil && !file.BuiltIn && file.File != "" {
 			a.warnf("%s has changed, so your last run no longer fits it; this is that run, and the file stays as it is", filepath.Base(file.File))
@@ -399,6 +400,8 @@ func (a *app) continueLast(layoutGiven bool) error {
 		a.warnOfIgnoredLines(warnings)
 		if layout := userdata.KeptLayout(r.Path); !layoutGiven && slices.Contains(tui.Layouts, layout) {
 			a.screen.layout = layout
+		} else if !layoutGiven && lecture != nil {
+			a.screen.layout = "presenter" // only the last run's layout is kept
 		}
 		return a.presentScript(s, r.Name)
 	}
