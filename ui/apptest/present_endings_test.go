@@ -299,6 +299,12 @@ func TestReplayClosesOnBothEndings(t *testing.T) {
 	expectInOrder(t, "the last frame", frames[len(frames)-1], want...)
 }
 
+func TestTreeOfAReplayNamesItsEndings(t *testing.T) {
+	lecture := recordTwoEndings(t, "paxos", "call P1 propose papaya", 5, [2][]string{{"crash A1"}, {"crash A2"}})
+	p := openFile(t, 80, 24, lecture, Options{Replay: true}).press("T")
+	p.expect("Endings · 2", "ending 1 (a)  from the start", "ending 2 (b)  forks from a", "select an ending").expectNot("ranch")
+}
+
 func TestTrimmedReplayOpensWithTheEarlierFaults(t *testing.T) {
 	lecture := recordTwoEndings(t, "paxos", "crash A3", 6, [2][]string{{"call P1 propose papaya"}})
 	editLecture(t, lecture, `(?m)^---$`, "begin: 3\n---")

@@ -28,6 +28,8 @@ type Outline struct {
 	FaultsFirst bool
 	// StatusOf returns words such as "undone from step 4 on", or "" for a branch that is kept. It may be nil.
 	StatusOf func(*timeline.Branch) string
+	// NameEnding returns a name such as "ending 2 (b)" for the last point of a branch, or "" for none. It may be nil.
+	NameEnding func(*timeline.Point) string
 
 	isNarrated bool
 	hiddenFrom int // the first step whose labels are blank, or 0

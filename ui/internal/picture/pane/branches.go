@@ -1,6 +1,7 @@
 package pane
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -58,7 +59,12 @@ func branchRenderer(v *View, w int) func(*timeline.Branch) []line {
 			return lines
 		}
 
-		lines := branchLines(v, b, w)
+		name := b.Name
+		if outline.NameEnding != nil {
+			name = cmp.Or(outline.NameEnding(b.Tip()), name)
+		}
+
+		lines := branchLines(v, b, name, w)
 		if outline.StatusOf != nil && outline.StatusOf(b) != "" {
 			lines[0].text += " · " + outline.StatusOf(b)
 		}
@@ -99,7 +105,7 @@ func ListBranches(t *timeline.Timeline) []*timeline.Branch {
 }
 
 // branchLines returns the entry of one branch in DrawBranches.
-func branchLines(v *View, b *timeline.Branch, w int) []line {
+func branchLines(v *View, b *timeline.Branch, name string, w int) []line {
 	depth := 0
 	for o := b; o.Fork != nil; o = o.Fork.Branch {
 		depth++
@@ -109,7 +115,7 @@ func branchLines(v *View, b *timeline.Branch, w int) []line {
 	if b == v.Branch {
 		st, mark = canvas.Select.Bold(), ">"
 	}
-	out := []line{{mark: mark, style: st, x: x, text: b.Name + "  " + describeExtent(v, b), ink: st}}
+	out := []line{{mark: mark, style: st, x: x, text: name + "  " + describeExtent(v, b), ink: st}}
 	if b.Fork != nil {
 		out = append(out, wrapLine(line{x: x + 3, text: describeFork(b), ink: canvas.Plain}, w, false)...)
 	}
