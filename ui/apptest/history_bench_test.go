@@ -4,8 +4,11 @@ package apptest
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -15,6 +18,7 @@ import (
 	"synod/ui/internal/session"
 	"synod/ui/internal/storage/playlist"
 	"synod/ui/internal/storage/recfile"
+	"synod/ui/internal/storage/userdata"
 	"synod/ui/tui"
 )
 
@@ -104,4 +108,51 @@ func openAtEnd(b *testing.B, recording *script.Script, isLecture bool) (press fu
 			}
 		}
 	}
+}
+
+// BenchmarkListOfRecordings reports the CPU time of the slowest key while 5,000 recordings are being read. It includes the frame,
+// and a result of the reading that has arrived just before the key.
+func BenchmarkListOfRecordings(b *testing.B) {
+	useTempDataFolder(b)
+	text := []byte(recordSteps(b, "paxos", 30).Print())
+	_ = os.MkdirAll(userdata.Folder(), 0o700)
+	for i := range 5000 {
+		name := time.Unix(1e9+int64(i), 0).Format("20060102-150405.000") + "-paxos.synod"
+		if err := os.WriteFile(filepath.Join(userdata.Folder(), name), text, 0o600); err != nil {
+			b.Fatal(err)
+		}
+	}
+
+	var slowest time.Duration
+	for b.Loop() {
+		m, _ := New(Options{First: true, Item: "replay"})
+		p := &program{m: m}
+		p.update(tea.WindowSizeMsg{Width: 120, Height: 40})
+
+		for _, key := range strings.Fields(strings.Repeat("down pgdown ", 25) + "/ p a x o s enter down G up esc G") {
+			for i := 0; i < 50 && len(p.pending) > 0; i++ {
+				p.runNextCommand()
+			}
+
+			var result tea.Msg
+			if len(p.pending) > 0 {
+				result, p.pending = p.pending[0](), p.pending[1:]
+			}
+
+			began := testenv.CPUTime(b)
+			if batch, ok := result.(tea.BatchMsg); ok {
+				p.pending = append(p.pending, batch...)
+			} else {
+				p.update(result)
+			}
+			m.View()
+			p.update(keyMsg(key))
+			m.View()
+			slowest = max(slowest, testenv.CPUTime(b)-began)
+		}
+		if !strings.Contains(p.screenText(), "5000 of 5000") {
+			b.Fatalf("got the screen\n%s\nwant all rows", p.screenText())
+		}
+	}
+	b.ReportMetric(1000*slowest.Seconds(), "CPU-ms/slowest-key")
 }
