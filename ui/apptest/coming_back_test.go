@@ -60,10 +60,83 @@ func TestResumeSaysThatAnEditedNoteWasDeleted(t *testing.T) {
 	})
 }
 
-func TestRestoredDraftSaysThatItLacksLaterChanges(t *testing.T) {
+// correctedTalk is writtenTalk with another title, one note reworded and one deleted.
+var correctedTalk = strings.NewReplacer("Title900", "Better", "Then note901x.", "Theirs.", "> Then note904x.\n", "").Replace(writtenTalk)
+
+func TestRestoredDraftHasTheFilesLaterChanges(t *testing.T) {
+	for _, c := range []struct{ hasWhatIf, resumes bool }{{false, false}, {false, true}, {true, false}, {true, true}} {
+		inEmptyHome(t, func(t *testing.T) {
+			p := openTalk(t, writtenTalk).press(`"`).submit("Mine.")
+			if c.hasWhatIf {
+				p.press("right").runCommands("crash A1").press(`"`).submit("On my crash.")
+			}
+			p.quit()
+
+			p = openTalk(t, correctedTalk).press("r").expect("Your edits are back.", "Better", "Mine.")
+			if c.resumes {
+				p.quit()
+				p = resumeTalk(t, correctedTalk)
+			}
+			p.press("r", "enter").expect("Saved").quit()
+
+			saved := readFile(t, "talk.synod")
+			if want := strings.Replace(correctedTalk, "---\n", "---\n> Mine.\n", 1); saved != want {
+				t.Errorf("%+v: got the file\n%s\nwant\n%s", c, saved, want)
+			}
+			if c.hasWhatIf && !strings.Contains(readFile(t, "better.synod"), "On my crash.") {
+				t.Errorf("%+v: the copy lacks the note on the what-if", c)
+			}
+			openTalk(t, saved).expectNot("unsaved edits")
+		})
+	}
+}
+
+func TestDraftWithoutItsRecordingNeverReplacesTheFile(t *testing.T) {
 	inEmptyHome(t, func(t *testing.T) {
-		openTalk(t, writtenTalk).press(`"`).submit(" Mine.").quit()
-		openTalk(t, strings.Replace(writtenTalk, "Then note901x.", "Theirs.", 1)).press("r").expect("without the file's later changes")
+		openTalk(t, writtenTalk).press(`"`).submit("Mine.").quit()
+		_ = os.RemoveAll(userdata.Folder())
+
+		for range 2 { // the second time, the draft has a recording again
+			openTalk(t, correctedTalk).press("r").expect("without any later changes", "Mine.").press("R").quit()
+			resumeTalk(t, correctedTalk).press("r").expect("This saves a copy").press("esc").quit()
+		}
+		if got := readFile(t, "talk.synod"); got != correctedTalk {
+			t.Errorf("got the file\n%s\nwant\n%s", got, correctedTalk)
+		}
+	})
+}
+
+func TestSavingADraftSettlesItsRecording(t *testing.T) {
+	for _, text := range []string{writtenTalk, correctedTalk} {
+		inEmptyHome(t, func(t *testing.T) {
+			openTalk(t, writtenTalk).press(`"`).submit("Mine.").quit()
+			first, _ := userdata.Last()
+			time.Sleep(time.Second)
+			openTalk(t, text).press("r", "r", "enter").expect("Saved").quit()
+
+			// A lecture goes on with the first recording.
+			time.Sleep(time.Second)
+			userdata.Action{Recording: first.Path}.Save()
+			reworded := strings.Replace(readFile(t, "talk.synod"), "Mine.", "Reworded.", 1)
+			resumeTalk(t, reworded).expect("Reworded.").expectNot("Mine.")
+		})
+	}
+}
+
+func TestSavingBothVersionsOfANoteLeavesNoDraft(t *testing.T) {
+	inEmptyHome(t, func(t *testing.T) {
+		openTalk(t, writtenTalk).press("right", `"`, "ctrl+u").submit("Mine.").quit()
+		resumeTalk(t, correctedTalk).expect("Both are kept").press("r", "enter").expect("Saved").quit()
+		openTalk(t, readFile(t, "talk.synod")).expectNot("unsaved edits")
+	})
+}
+
+func TestEditThatNoLongerFitsKeepsItsDraft(t *testing.T) {
+	inEmptyHome(t, func(t *testing.T) {
+		openTalk(t, writtenTalk).press("right", `"`).submit(" Mine" + strings.Repeat(" and mine", 300) + ".").quit()
+		longer := strings.Replace(writtenTalk, "Then note901x.", "Theirs"+strings.Repeat(" and theirs", 300)+".", 1)
+		resumeTalk(t, longer).expect("Yours is still in").expectNot("Both are kept").quit()
+		openTalk(t, longer).expect("unsaved edits").press("r").expect("without any later changes").press("right", nextPage).expect("and mine")
 	})
 }
 

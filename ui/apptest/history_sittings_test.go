@@ -46,7 +46,7 @@ deliver A1>P1
 deliver A2>P1
 > Then note905x.
 `
-	talkVerbs     = "right right right left note note ask unnote mark mark crash home again save save resume resume correct correct draft"
+	talkVerbs     = "right right right left note note ask unnote mark mark crash home again save save resume resume correct correct draft outdate"
 	playlistVerbs = "pgdown pgdown pgdown pgdown pgup pgup next previous note ask mark crash crash again save resume correct"
 )
 
@@ -69,7 +69,6 @@ type sceneModel struct {
 	marks          map[string]int  // the steps of the unsaved ones
 	seen           map[string]bool
 	isEdited       bool // since it was saved
-	hasOlderDraft  bool // an edit did not fit the corrected file, so its draft stays
 }
 
 func (m *sceneModel) file() string { return m.name + ".synod" }
@@ -219,7 +218,9 @@ func (s *sittings) do(m historyMove) {
 	case "correct":
 		s.resume(false, s.correct(m.arg))
 	case "draft":
-		s.reopen(m.arg%2 == 1)
+		s.reopen(m.arg%2 == 1, func() {})
+	case "outdate":
+		s.reopen(false, s.correct(m.arg))
 	default:
 		h.t.Fatalf("unknown move %q", m.verb)
 	}
@@ -344,20 +345,16 @@ func (s *sittings) resume(isKilled bool, between func()) {
 	o.Source = session.SourceOf(o.Open, file, last.Name, presets.Protocols())
 	s.launch(o)
 
-	if strings.Contains(h.m.app.Status(), "Both are kept") {
-		s.scene().hasOlderDraft = true
-	} else if status := h.m.app.Status(); strings.Contains(status, "no longer fit") {
+	if status := h.m.app.Status(); strings.Contains(status, "no longer fit") {
 		h.judge(lawCorrected, "the steps are the same, but it says: "+status)
 	}
 }
 
-// reopen quits and opens the file by its name. It restores or discards the draft that is offered.
-func (s *sittings) reopen(discards bool) {
+// reopen quits, does something in between, and opens the file by its name. It restores or discards the draft that is offered.
+func (s *sittings) reopen(discards bool, between func()) {
 	h, m := s.trial, s.scene()
-	if m.hasOlderDraft {
-		return
-	}
 	s.quit()
+	between()
 	h.keys = append(h.keys, "| open "+m.file()+" |")
 	s.launch(s.optionsAt(0))
 

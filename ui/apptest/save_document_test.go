@@ -224,7 +224,7 @@ func TestOpeningOffersUnsavedEdits(t *testing.T) {
 		p = openOwnFile(p.t, Options{}).expect("Mine.").expectNot("unsaved edits")
 		p.press(`"`).submit(" More.").quit()
 		writeOwnFile(t, handWritten+"# theirs\n")
-		openOwnFile(p.t, Options{}).press("enter").expect("Mine. More.").press("r").expect("the file has changed since")
+		openOwnFile(p.t, Options{}).press("enter").expect("Mine. More.").press("r").expect("enter updates this file")
 
 		openOwnFile(p.t, Options{}).press("D")
 		openOwnFile(p.t, Options{}).expectNot("unsaved edits")

@@ -20,6 +20,7 @@ type Journal struct {
 	session    *Session
 	made       script.Head // has the keys that say where a recording comes from
 	Resumed    string      // the path of the recording that RestoreRecording has restored, or ""
+	LacksEdit  bool        // RestoreRecording may have had to leave out an edit of that recording
 	closedPath string      // that of the run's own, once it is closed
 
 	problem      string // the first error of the entries that have been revealed since it was reported

@@ -48,14 +48,26 @@ func SourceOf(recording, file *script.Script, name string, protocols script.Regi
 	return &source
 }
 
-// CanContinue reports whether a script has the cluster of a recording, and can take its steps.
+// CanContinue reports whether a script has the cluster of a recording, and can take its steps and edits.
 func CanContinue(recording, source *script.Script, protocols script.Registry) bool {
 	trial, err := Open(source, protocols)
-	if err != nil || !haveSameSystem(&recording.Head, &source.Head) {
+	if err != nil || recfile.IsDetached(recording) || !haveSameSystem(&recording.Head, &source.Head) {
 		return false
 	}
 	trial.Begin()
 	return trial.Journal.ReplayRecording(recording)
+}
+
+// CanRestoreEdits reports whether RestoreRecording would restore all edits of a recording in a session of a script.
+func CanRestoreEdits(recording, source *script.Script, protocols script.Registry) bool {
+	trial, err := Open(source, protocols)
+	if err != nil || !CanContinue(recording, source, protocols) {
+		return false
+	}
+
+	trial.Begin()
+	trial.Journal.RestoreRecording(recording)
+	return !trial.Journal.LacksEdit
 }
 
 // hasEntry reports whether s has an entry with the kind and the text of e.

@@ -17,6 +17,7 @@ const (
 	msgOtherSteps    = "The script has changed, so the steps of your last run no longer fit it. They are kept as a branch."
 	msgOtherText     = "The file and your unsaved edit have both changed the text at step %d. Both are kept."
 	msgNoText        = "The file no longer has the text at step %d. Your unsaved edit of it is kept."
+	msgLongText      = "The file has another text at step %d now, and no room for both. Yours is still in the last recording."
 	msgOtherQuestion = "The file has another question at step %d now. Yours is still in the last recording."
 )
 
@@ -36,7 +37,9 @@ func IsSaved(recording *script.Script) bool {
 type editRetaker struct {
 	session   *Session
 	recording *script.Script
-	conflict  string // describes the first edit whose text the script has changed too
+
+	conflict   string // describes the first edit that is left out, or else the first whose text the script has changed too
+	hasLeftOut bool
 
 	marksText  bool // each text of the user's is an edit
 	isReworded bool // the recording followed another edition of a built-in scenario
@@ -107,20 +110,31 @@ func (r *editRetaker) retakeEdit(kind script.EntryKind, replaced, edited string)
 	if current != replaced && !isOwnPoint {
 		merged, isConflict = mergeTexts(kind, replaced, edited, current)
 	}
-	if merged != current && j.Annotate(kind, merged) != nil { // together they are too long
-		isConflict = true
+
+	var err error
+	if merged != current {
+		err = j.Annotate(kind, merged)
 	}
 
-	if isConflict && r.conflict == "" {
-		format := msgOtherText
-		switch {
-		case kind == script.Ask:
-			format = msgOtherQuestion
-		case current == "":
-			format = msgNoText
-		}
+	switch {
+	case err != nil: // together they are too long
+		r.noteConflict(msgLongText, true)
+	case !isConflict:
+	case kind == script.Ask:
+		r.noteConflict(msgOtherQuestion, true)
+	case current == "":
+		r.noteConflict(msgNoText, false)
+	default:
+		r.noteConflict(msgOtherText, false)
+	}
+}
+
+// noteConflict notes that the script has changed the text of the edit at the cursor. format takes the step's number.
+func (r *editRetaker) noteConflict(format string, isLeftOut bool) {
+	if r.conflict == "" || (isLeftOut && !r.hasLeftOut) {
 		r.conflict = fmt.Sprintf(format, r.session.Timeline.Cursor().Step)
 	}
+	r.hasLeftOut = r.hasLeftOut || isLeftOut
 }
 
 // mergeTexts returns the current text without the paragraphs that an edit has deleted, and with those that it has added. It

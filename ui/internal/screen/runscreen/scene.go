@@ -52,10 +52,14 @@ func (s *Screen) enterScene(scene *catalog.Scene, purpose session.Purpose) error
 	if err := s.Continue(recording, scene.Script, scene.Name); err != nil {
 		return err
 	}
+	s.rewindContinued("")
+	return nil
+}
 
+// rewindContinued takes a run that has been continued to the point of its script named by at, or to its usual opening.
+func (s *Screen) rewindContinued(at string) {
 	s.updateAudience()
 	s.run.ReturnToScript()
 	s.run.Lesson.ForgetAnswers()
-	s.run.PlayFrom("")
-	return nil
+	s.run.PlayFrom(at)
 }

@@ -47,6 +47,7 @@ type Document struct {
 	source      []byte      // the text that the run was opened from: the file or a draft; nil if the file is a copy of the run
 	onDisk      []byte      // the file as it was last read or written
 	storedDraft string      // the path of the one whose edits the run has, or ""
+	draftLog    string      // the recording of a restored draft, as long as that has the edits as unsaved
 	isCopy      bool        // the run has been saved under this name, and began as another script
 	inPlaceErr  error       // see checkInPlace
 	hasOtherRun func() bool // reports whether the file did not have the run that was opened; may be nil
@@ -215,6 +216,7 @@ func (d *Document) Write(u *Update) error {
 	err := userdata.Replace(d.Path, userdata.Text(string(u.text)))
 	if err == nil {
 		d.onDisk = u.text
+		d.settleDraftLog()
 	}
 	return err
 }

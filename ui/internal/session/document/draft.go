@@ -30,7 +30,7 @@ type Draft struct {
 
 var (
 	errDraftNeedsCopy = errors.New("the file cannot take these edits")
-	errDraftOutdated  = errors.New("the file has changed since these edits")
+	errDraftOutdated  = errors.New("the file may have changed since these edits")
 )
 
 // Draft returns a copy of the document with the user's unsaved edits, so that they survive the end of a run. opened is the
@@ -57,7 +57,7 @@ func (d *Document) Draft(r Run, opened *script.Script) (*Draft, error) {
 	return &Draft{Document: next, Base: r.History.Saved()}, nil
 }
 
-// IsOutdated reports whether the user's file has changed since the draft was stored. The draft lacks those changes.
+// IsOutdated reports whether the user's file may have changed since the draft was stored. The draft lacks those changes.
 func (dr *Draft) IsOutdated() bool { return errors.Is(dr.Document.inPlaceErr, errDraftOutdated) }
 
 // Script parses the draft's text, which has the user's edits, so that a new run can start from it.
@@ -107,14 +107,34 @@ func (d *Document) MoveDraft(recording string) {
 	d.AdoptDraft(recording)
 }
 
+// Recording returns the path of the log that has the edits of a stored draft. It may not exist.
+func (dr *Draft) Recording() string {
+	d := &dr.Document
+	return filepath.Join(userdata.Folder(), strings.TrimPrefix(filepath.Base(d.storedDraft), d.draftPrefix()+"-"))
+}
+
+// NoteRestored notes that the run has the edits of a stored draft, so that saving them settles those of its recording too. A
+// lecture may still go on with that recording.
+func (d *Document) NoteRestored(draft *Draft) { d.draftLog = draft.Recording() }
+
+// settleDraftLog marks the edits of a restored draft's recording as saved, unless a run may still be writing it. On failure,
+// resuming that recording only repeats them.
+func (d *Document) settleDraftLog() {
+	end := script.End()
+	log, _ := os.ReadFile(d.draftLog)
+	if bytes.HasSuffix(log, []byte(end.String()+"\n")) {
+		_ = userdata.Replace(d.draftLog, userdata.Text(recfile.WithEditsSaved(string(log))))
+	}
+	d.draftLog = ""
+}
+
 // Discard deletes a stored draft, and gives up the same edits in its recording.
 func (dr *Draft) Discard() error {
-	d := &dr.Document
-	if err := d.DiscardDraft(); err != nil {
+	if err := dr.Document.DiscardDraft(); err != nil {
 		return err
 	}
 
-	recording := filepath.Join(userdata.Folder(), strings.TrimPrefix(filepath.Base(d.storedDraft), d.draftPrefix()+"-"))
+	recording := dr.Recording()
 	log, err := os.ReadFile(recording)
 	if err != nil {
 		return nil // the user has deleted or renamed it
@@ -125,13 +145,17 @@ func (dr *Draft) Discard() error {
 // Store writes the draft to disk, where FindDrafts finds it when the user opens the file again. It replaces only the
 // draft that it was restored from. recording is the path of the log that has the same edits.
 func (dr *Draft) Store(recording string) error {
+	d := &dr.Document
+	if bytes.Equal(d.source, d.onDisk) { // the edits cancel each other, but would be offered once the file changes
+		return d.DiscardDraft()
+	}
+
 	if err := os.MkdirAll(draftFolder(), 0o700); err != nil {
 		return err
 	}
 
 	// The first line is the digest of the user's file, so that FindDrafts notices if the file changes. A draft that
 	// must never overwrite the file has copyOnly there instead.
-	d := &dr.Document
 	replaces := digest(d.onDisk)
 	if d.checkInPlace() != nil {
 		replaces = copyOnly
@@ -181,12 +205,7 @@ func (d *Document) readDraft(path string) (draft Document, ok bool) {
 	draft = *d
 	draft.source = text
 	draft.storedDraft = path
-	switch strings.TrimPrefix(string(comment), draftComment) {
-	case digest(d.onDisk):
-		// The file has not changed since the draft was stored.
-	case copyOnly: // Store writes this in place of the digest if the edits can only be saved to another file
-		draft.inPlaceErr = errDraftNeedsCopy
-	default: // the digest of an older version of the file
+	if string(comment) != draftComment+digest(d.onDisk) { // copyOnly does not tell which version it was
 		draft.inPlaceErr = errDraftOutdated
 	}
 	return draft, true

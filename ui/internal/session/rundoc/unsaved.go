@@ -148,5 +148,11 @@ func (e *Editor) NoteSaved() {
 	e.log.noteSaved(e.doc)
 }
 
+// LogDetached records that the script is a draft of an old version of its file.
+func (e *Editor) LogDetached() {
+	e.log.add(recfile.DetachedEdit())
+	e.log.commit(e.doc)
+}
+
 // SetSaved says that the script is a draft of the file that has a run. It must precede StartLog.
 func (e *Editor) SetSaved(file *Doc) { e.saved = file }

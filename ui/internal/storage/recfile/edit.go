@@ -37,7 +37,7 @@ var (
 	// as "Edit 2: moved the crash earlier" or "Edit title before Monday".
 	anyEdit = regexp.MustCompile(strings.Join([]string{
 		`^edit\s+(?:title|(?:speed|pauses)\s+\S+$|(?:[a-z]+|move\s+)\d+\s+(?:note|chapter|question))(?:\s|$)`, // the recorder's words, with any value
-		`^edit (?:added|saved|saved trim|discarded)$`,
+		`^edit (?:added|saved|saved trim|discarded|detached)$`,
 		`(?i:^edit\W+(?:trim\s+\d|speed\s+[\d.+-]\S*$|pauses\s+(?:true|false)$))`,
 		`(?i:^edit\W+(?:[a-z]*\d+\s+)?(?:title|note|chapter|question)s?\s*["'“„\x60])`,
 		`^edit\s+(?:[a-z]+|move\s+)\d+\s+(?:\S+\s+)?(?:-\d+\s+)?"`,                 // the kind of text is misspelt or missing
@@ -165,6 +165,9 @@ func (o *outline) applyEdit(h *script.Head, comment string) error {
 	switch comment {
 	case addedEdit:
 		o.add(newTrace(addedEdit, ""))
+		return nil
+	case detachedEdit:
+		o.add(script.Entry{Kind: script.Blank, Text: detachedEdit}) // a trace that saving does not settle
 		return nil
 	case savedEdit, discardedEdit:
 		o.settleEdits(isUnsaved)

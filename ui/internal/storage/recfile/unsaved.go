@@ -14,6 +14,7 @@ import (
 //	# edit saved         the file has all edits so far
 //	# edit saved trim    the last edit of the trim only repeats the file's
 //	# edit discarded     the user has given up all edits so far
+//	# edit detached      the script is an old version of the file, so the edits may undo changes to that file
 //
 // ApplyEdits leaves a trace of each edit that is still unsaved. A trace is a blank line, whose fields are never printed.
 const (
@@ -21,6 +22,7 @@ const (
 	savedEdit     = "edit saved"
 	savedTrimEdit = "edit saved trim"
 	discardedEdit = "edit discarded"
+	detachedEdit  = "edit detached"
 )
 
 // AddedEdit returns the comment that precedes a line of the user's which is neither a move nor a text.
@@ -32,10 +34,23 @@ func SavedEdit() script.Entry { return script.Entry{Kind: script.Comment, Text: 
 // SavedTrimEdit returns the comment which says that the script's file has the trim.
 func SavedTrimEdit() script.Entry { return script.Entry{Kind: script.Comment, Text: savedTrimEdit} }
 
+// DetachedEdit returns the comment which says that a log must not be resumed with its script's file.
+func DetachedEdit() script.Entry { return script.Entry{Kind: script.Comment, Text: detachedEdit} }
+
+// IsDetached reports whether a log has had a DetachedEdit.
+func IsDetached(log *script.Script) bool {
+	return slices.ContainsFunc(log.Entries, func(e script.Entry) bool { return IsTrace(e) && e.Text == detachedEdit })
+}
+
 // WithEditsDiscarded returns the text of a log whose edits a resumed run does not repeat.
-func WithEditsDiscarded(log string) string {
+func WithEditsDiscarded(log string) string { return appendComment(log, discardedEdit) }
+
+// WithEditsSaved returns the text of a log whose edits another run has saved in the script's file.
+func WithEditsSaved(log string) string { return appendComment(log, savedEdit) }
+
+func appendComment(log, comment string) string {
 	end := script.End()
-	return script.Ended(strings.TrimSuffix(log, end.String()+"\n") + "# " + discardedEdit + "\n")
+	return script.Ended(strings.TrimSuffix(log, end.String()+"\n") + "# " + comment + "\n")
 }
 
 // newTrace returns the trace of an unsaved edit. replaced is the text that the script had.
