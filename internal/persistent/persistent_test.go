@@ -120,11 +120,11 @@ func TestAppendingTheSameItemAgainCopiesNothing(t *testing.T) {
 }
 
 func TestIncrementChangesNoEarlierCounts(t *testing.T) {
-	var none Counts
+	var none persistent.Counts
 	once, _ := none.Increment(7)
 	twice, _ := once.Increment(7)
 
-	for want, counts := range []Counts{none, once, twice} {
+	for want, counts := range []persistent.Counts{none, once, twice} {
 		if _, got := counts.Increment(7); got != uint32(want+1) {
 			t.Errorf("got %d, want %d", got, want+1)
 		}

@@ -105,7 +105,7 @@ func (c *causalHistories) randomStep(w *engine.World, random *rand.Rand) string 
 }
 
 func observerOf(w *engine.World) *evidence.Observer {
-	return w.Node("dev1").(view.ReplicaNode).Shown().Cluster.checker.Observer
+	return w.Node("dev1").(view.ReplicaNode).Shown().Cluster.Checker.Observer
 }
 
 func TestVectorsOrderVersionsAsTheirWritersSawThem(t *testing.T) {

@@ -241,7 +241,7 @@ func (r Replica) entryRows(w *engine.World, e model.Entry, rank int, only bool) 
 		heading.Text = note
 	}
 	rows := []engine.Row{heading}
-	versions := r.Cluster.checker.OwnVectors(w, e.Key, e.Object)
+	versions := r.Cluster.Checker.OwnVectors(w, e.Key, e.Object)
 	sharesVector := versions == nil && len(e.Object.Siblings) > 1
 	if versions == nil {
 		versions = wording.StoredVersions(e.Object, r.Writers)
@@ -329,7 +329,7 @@ func (s *Cluster) formatResponse(w *engine.World, op *engine.Op) string {
 	if op.Outcome != engine.OK || (!calls.IsWrite(op) && op.Name != "get") {
 		return op.Outcome.String()
 	}
-	values := s.checker.RepliedValues(w, op)
+	values := s.Checker.RepliedValues(w, op)
 	list := strings.Join(wording.WithTombstones(values), ", ")
 	switch {
 	case op.Name == "get" && op.Value == version.Nothing && values[0] != version.Nothing:

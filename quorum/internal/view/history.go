@@ -227,7 +227,7 @@ func (h *storeHistory) pastOf(w *engine.World, op *engine.Op) (past []string) {
 			continue
 		}
 		known[r.op.ID] = true
-		for _, v := range versionsIn(h.cluster.checker.LineageOf(w, r.key()), r.object) {
+		for _, v := range versionsIn(h.cluster.Checker.LineageOf(w, r.key()), r.object) {
 			v = v.AsRepliedTo(w.History(), r.op)
 			known[v.Op] = known[v.Op] || r.op.Outcome == engine.OK
 		}
@@ -379,7 +379,7 @@ func (h *storeHistory) recordMerges(s *engine.Step, next *engine.World) {
 		if !isMerge {
 			continue
 		}
-		x := newComparison(h.cluster.checker.LineageOf(next, m.Key), why.Node, m)
+		x := newComparison(h.cluster.Checker.LineageOf(next, m.Key), why.Node, m)
 		if x == nil {
 			continue
 		}
@@ -437,7 +437,7 @@ func (h *storeHistory) stores(w *engine.World, id engine.NodeID, r *requestRecor
 func (h *storeHistory) includes(w *engine.World, o version.Object, r *requestRecord) bool {
 	for f := range recentWrites(w, r.key()) {
 		if write := evidence.ParseWrite(f); write.Op == r.op.ID {
-			return !o.Empty() && h.cluster.checker.Covers(o, version.Sibling{Value: write.Value, Dot: write.Dot})
+			return !o.Empty() && h.cluster.Checker.Covers(o, version.Sibling{Value: write.Value, Dot: write.Dot})
 		}
 	}
 	return false
@@ -457,7 +457,7 @@ func (h *storeHistory) recordVersions(s *engine.Step, next *engine.World) {
 			r = &requestRecord{id: duplicateID(r.id, f.Node), op: r.op, past: r.past, parts: make([]part, len(r.parts))}
 			h.requests = append(h.requests, r)
 		}
-		r.version, r.writtenAt, r.coordinator = h.cluster.checker.LineageOf(next, f.Key).Newest, h.step, f.Node
+		r.version, r.writtenAt, r.coordinator = h.cluster.Checker.LineageOf(next, f.Key).Newest, h.step, f.Node
 		h.recordOrigin(r, f, next)
 	}
 }

@@ -60,7 +60,7 @@ func (c *keyChart) side(v, other *evidence.WrittenVersion, o version.Object) com
 	if v.Value == other.Value && v.Client != other.Client && v.Client != "" {
 		side.label = c.name(v.Client) + "'s " + v.Value
 	}
-	if !c.history.cluster.TellsSiblingsApart() {
+	if !c.cluster.TellsSiblingsApart() {
 		side.clock, side.isShared = o.Clock, len(o.Siblings) > 1 || !v.Vector().Descends(o.Clock)
 	}
 	if side.isShared || side.dots == nil {
@@ -82,12 +82,12 @@ func (c *keyChart) describeComparison(x *comparison) *chart.Comparison {
 		return chart.Text{{Text: v.label, Owner: string(v.Client), Style: chart.Strong}}
 	}
 	title := c.name(x.by) + " compares"
-	if x.merge.Basis == evidence.ByArrival && !c.history.cluster.CompareVersions {
+	if x.merge.Basis == evidence.ByArrival && !c.cluster.CompareVersions {
 		title = c.name(x.by) + " does not compare"
 	}
 	out := &chart.Comparison{Title: chart.Say(chart.Strong, title)}
 	out.Rows = [][]chart.Text{{chart.Say(chart.Faint, "counter"), heading(a, "stored"), nil, heading(b, "incoming")}}
-	if c.history.cluster.Scheme == version.LastWriter {
+	if c.cluster.Scheme == version.LastWriter {
 		out.Rows[0][0] = nil
 		out.Rows = append(out.Rows,
 			compareRow(chart.Span{Text: "timestamp"}, strconv.Itoa(a.Timestamp), strconv.Itoa(b.Timestamp), cmp.Compare(a.Timestamp, b.Timestamp)))
@@ -96,7 +96,7 @@ func (c *keyChart) describeComparison(x *comparison) *chart.Comparison {
 	}
 	out.Remarks = []chart.Text{chart.Say(chart.Plain, c.describeRelation(a, b)), chart.Say(chart.Lit, c.describeDecision(x, a, b))}
 	compared := a.label + " and " + b.label
-	if c.history.cluster.Scheme == version.LastWriter {
+	if c.cluster.Scheme == version.LastWriter {
 		compared = "the timestamps of " + compared
 	}
 	summary := chart.Say(chart.Strong, title+" "+compared+".")
@@ -143,7 +143,7 @@ func (c *keyChart) describeRelation(a, b comparedVersion) string {
 		return "They are the same version."
 	case a.Op == b.Op && a.Op != "":
 		return "One request was handled twice."
-	case c.history.cluster.Scheme == version.LastWriter:
+	case c.cluster.Scheme == version.LastWriter:
 		return describeWriters(a, b, sight)
 	}
 
@@ -173,7 +173,7 @@ func (c *keyChart) describeFaultyVector(v comparedVersion) string {
 	if v.ReusesDot {
 		return c.name(v.Dot.Node) + "'s counter " + strconv.Itoa(v.Dot.Count) + " was used twice: " + v.label + " got it again."
 	}
-	if c.history.cluster.Truncate <= 0 {
+	if c.cluster.Truncate <= 0 {
 		return ""
 	}
 

@@ -21,7 +21,7 @@ import (
 // with a later timestamp does not count.
 func (c *keyChart) finds(o version.Object, write *requestRecord) bool {
 	if o.Empty() {
-		return write.op.Name == "delete" && !c.history.cluster.Tombstones
+		return write.op.Name == "delete" && !c.cluster.Tombstones
 	}
 	return slices.ContainsFunc(versionsIn(c.lineage, o), func(v *evidence.WrittenVersion) bool {
 		return v.Op == write.op.ID || c.replaces(v, write.version) || (!c.areRivals(write.version, v) && v.Index > write.version.Index)
@@ -64,7 +64,7 @@ func (c *keyChart) explainRead(write, read *requestRecord) []chart.Forms {
 	if write.quorum == nil || read.quorum == nil {
 		return noteCause(read)
 	}
-	g := wording.OverlapOf(c.history.cluster.Settings, &write.quorum.Operation, &read.quorum.Operation)
+	g := wording.OverlapOf(c.cluster.Settings, &write.quorum.Operation, &read.quorum.Operation)
 	if write.quorum.Epoch != read.quorum.Epoch {
 		g = wording.Guarantee{Reason: "their coordinators used different rings"}
 	}
@@ -81,7 +81,7 @@ func (c *keyChart) explainRead(write, read *requestRecord) []chart.Forms {
 		what, why = readQuorum+" and "+writeQuorum+" share no node", "Nothing makes them overlap: "+g.Reason+"."
 	case !slices.ContainsFunc(both, func(id engine.NodeID) bool { return c.finds(read.parts[c.history.index(id)].object, write) }):
 		what, why = what+", but did not reply with that write", cmp.Or(c.describePurge(write, both), c.describeDrop(write))
-	case !c.finds(read.quorum.Object, write) && isDelete(write.op) && !c.history.cluster.Tombstones:
+	case !c.finds(read.quorum.Object, write) && isDelete(write.op) && !c.cluster.Tombstones:
 		why = "But the delete left no tombstone, so it cannot win the merge."
 	case !c.finds(read.quorum.Object, write):
 		why = "But the merge of the replies dropped that write."
@@ -111,7 +111,7 @@ func (c *keyChart) describePurge(write *requestRecord, nodes []engine.NodeID) st
 		return ""
 	}
 
-	purgers := c.history.cluster.listPurgers(c.w, nodes, c.history.key, c.history.cluster.recordOf(c.w, write.op))
+	purgers := c.cluster.listPurgers(c.w, nodes, c.history.key, c.cluster.recordOf(c.w, write.op))
 	if purgers == nil {
 		return ""
 	}

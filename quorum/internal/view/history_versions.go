@@ -32,7 +32,7 @@ func (c *keyChart) versions() *chart.Chart {
 	shown := c.latestVersions(maxGraphVersions)
 	title := chart.Say(chart.Strong, "versions of "+c.history.key)
 	g := &chart.Graph{Title: chart.Forms{title}}
-	if !c.history.cluster.HasSparseVectors() {
+	if !c.cluster.HasSparseVectors() {
 		g.Title = append(g.Title, title.And(chart.Faint, "["+prose.JoinFunc(c.listWriters(nil), " ", c.name)+"]"))
 	}
 	if c.Viewer != "" {
@@ -158,7 +158,7 @@ func (c *keyChart) addFate(box *chart.Version, v *evidence.WrittenVersion) {
 
 // isOverwrittenByTimestamp reports whether a replica has dropped v in favour of another write under last-writer-wins.
 func (c *keyChart) isOverwrittenByTimestamp(v *evidence.WrittenVersion) bool {
-	if c.history.cluster.Scheme != version.LastWriter {
+	if c.cluster.Scheme != version.LastWriter {
 		return false
 	}
 	dropReason := c.describeDrop(c.findRequestOf(v))
@@ -190,7 +190,7 @@ func (c *keyChart) lostPut(v *evidence.WrittenVersion) *check.AckedPut {
 		return c.lost[i]
 	}
 	r := c.history.find(v.Op)
-	if c.history.cluster.Scheme != version.LastWriter || r == nil || r.op.Name != "put" ||
+	if c.cluster.Scheme != version.LastWriter || r == nil || r.op.Name != "put" ||
 		r.op.Outcome != engine.OK || c.isReplaced(v) || len(c.holders(v)) > 0 {
 		return nil
 	}
@@ -207,7 +207,7 @@ func (c *keyChart) lossTone() chart.Tone { return c.toneOf("NO-SILENT-LOSS", "AC
 
 // holders returns the nodes that store a version.
 func (c *keyChart) holders(v *evidence.WrittenVersion) []engine.NodeID {
-	return slices.DeleteFunc(slices.Clone(c.history.cluster.Shape.Nodes), func(id engine.NodeID) bool { return !slices.Contains(c.heldBy(id), v) })
+	return slices.DeleteFunc(slices.Clone(c.cluster.Shape.Nodes), func(id engine.NodeID) bool { return !slices.Contains(c.heldBy(id), v) })
 }
 
 // heldBy returns the distinct versions of the key that a node stores, for itself or for others.
@@ -239,7 +239,7 @@ func (c *keyChart) formatVector(v version.Vector, named bool) string {
 	counters := make([]string, len(writers))
 	for i, id := range writers {
 		counters[i] = strconv.Itoa(v.At(id))
-		if named || c.history.cluster.HasSparseVectors() {
+		if named || c.cluster.HasSparseVectors() {
 			counters[i] = c.name(id) + ":" + counters[i]
 		}
 	}
@@ -248,8 +248,8 @@ func (c *keyChart) formatVector(v version.Vector, named bool) string {
 
 // listWriters returns the nodes whose counters are displayed for a vector.
 func (c *keyChart) listWriters(v version.Vector) []engine.NodeID {
-	writers := slices.Concat(c.history.cluster.Writers, c.lineage.NewIdentities)
-	return slices.DeleteFunc(writers, func(id engine.NodeID) bool { return c.history.cluster.HasSparseVectors() && v.At(id) == 0 })
+	writers := slices.Concat(c.cluster.Writers, c.lineage.NewIdentities)
+	return slices.DeleteFunc(writers, func(id engine.NodeID) bool { return c.cluster.HasSparseVectors() && v.At(id) == 0 })
 }
 
 // judgeVersions names the latest write that was lost, and says why.
@@ -293,7 +293,7 @@ func (c *keyChart) describeDrop(r *requestRecord) string {
 
 // noteForgetting says what the first replica that stores less than the true vectors has forgotten.
 func (c *keyChart) noteForgetting() []chart.Forms {
-	for _, id := range c.history.cluster.Shape.Nodes {
+	for _, id := range c.cluster.Shape.Nodes {
 		o := model.ReplicaOf(c.w.Node(id)).OwnObject(c.history.key)
 		versions := versionsIn(c.lineage, o)
 		var all version.Vector
@@ -305,13 +305,13 @@ func (c *keyChart) noteForgetting() []chart.Forms {
 		switch {
 		case len(versions) == 0:
 			continue
-		case c.history.cluster.Scheme == version.LastWriter:
+		case c.cluster.Scheme == version.LastWriter:
 			what, why = "Replicas store only the timestamps.", "The vectors show what each writer had seen."
-		case c.history.cluster.Truncate > 0 && !o.Clock.Descends(all):
+		case c.cluster.Truncate > 0 && !o.Clock.Descends(all):
 			what, why = stores+".", "Truncation has dropped a counter."
-		case c.history.cluster.Scheme == version.Latest && !all.Descends(o.Clock):
+		case c.cluster.Scheme == version.Latest && !all.Descends(o.Clock):
 			what, why = c.name(id)+" stores "+c.formatVector(o.Clock, false)+".", "That also covers the dropped writes."
-		case c.history.cluster.Scheme == version.Vectors && len(versions) > 1:
+		case c.cluster.Scheme == version.Vectors && len(versions) > 1:
 			what, why = stores+" for all siblings.", "It has forgotten who had seen what."
 		default:
 			continue

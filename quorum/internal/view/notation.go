@@ -62,17 +62,17 @@ func (s *Cluster) formatLeadingObject(w *engine.World, key, text string) string 
 	if object.Empty() {
 		return text
 	}
-	return s.checker.FormatObject(w, key, object) + text[end:]
+	return s.Checker.FormatObject(w, key, object) + text[end:]
 }
 
 // formatContexts formats the vectors in a text that has no objects.
 func (s *Cluster) formatContexts(text string) string {
-	return prose.Expand(text, func(vector string) (string, bool) { return s.checker.FormatContext(version.ParseVector(vector)), true })
+	return prose.Expand(text, func(vector string) (string, bool) { return s.Checker.FormatContext(version.ParseVector(vector)), true })
 }
 
 // displayVector formats a vector for a text that has display names already.
 func (s *Cluster) displayVector(w *engine.World, v version.Vector) string {
-	return w.System().Protocol().Named(s.checker.FormatContext(v))
+	return w.System().Protocol().Named(s.Checker.FormatContext(v))
 }
 
 // keyOfRequest returns the key of one of the latest requests in w, which may be nil, or else "".

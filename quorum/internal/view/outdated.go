@@ -52,12 +52,12 @@ func (x outdatedRead) property() string {
 // listMissedWrites returns how the get that has just returned contradicts the writes that had finished before it. The
 // gravest way comes first. The result is nil for any other operation.
 func (s *Cluster) listMissedWrites(h engine.History) (found []outdatedRead) {
-	read, _ := s.checker.LastGet(h)
+	read, _ := s.Checker.LastGet(h)
 	if read == nil {
 		return nil
 	}
 
-	if x, isStale := s.checker.CheckNoStaleRead(h).Evidence.(check.StaleRead); isStale {
+	if x, isStale := s.Checker.CheckNoStaleRead(h).Evidence.(check.StaleRead); isStale {
 		found = append(found, outdatedRead{kind: missedPut, read: read, missed: x.Missed, start: x.Start})
 	}
 	if deletion, value := s.findDeletedRead(h); deletion != nil {
@@ -182,7 +182,7 @@ func (x outdatedRead) describe(w *engine.World) string {
 
 // findBackwardRead reports whether the get that has just returned lacks a value that an earlier get saw.
 func (s *Cluster) findBackwardRead(w *engine.World) (x outdatedRead, isBackward bool) {
-	read, _ := s.checker.LastGet(w.History())
+	read, _ := s.Checker.LastGet(w.History())
 	if read == nil {
 		return x, false
 	}

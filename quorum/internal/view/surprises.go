@@ -314,7 +314,7 @@ func (s *Cluster) compareCopies(w *engine.World, a, b *engine.Op) (hasA, hasB []
 
 // findReceivers returns the nodes that a write has ever reached, even if they have replaced it since.
 func (s *Cluster) findReceivers(w *engine.World, write *engine.Op) check.NodeSet {
-	receipts := s.checker.ReceiptsOf(s.checker.Receipts.Over(w.Facts()), write.Args[0])
+	receipts := s.Checker.ReceiptsOf(s.Checker.Receipts.Over(w.Facts()), write.Args[0])
 	return receipts.Receivers.Get(evidence.SiblingKey(writtenValue(write), s.recordOf(w, write).Dot))
 }
 
@@ -328,7 +328,7 @@ func (s *Cluster) copiesPromised(write *engine.Op) int {
 func (s *Cluster) findCopies(w *engine.World, write *engine.Op) (holders []engine.NodeID) {
 	key := write.Args[0]
 	written := s.recordOf(w, write).Sibling()
-	hasWriteOrNewer := func(e model.Entry) bool { return s.checker.Covers(e.Object, written) }
+	hasWriteOrNewer := func(e model.Entry) bool { return s.Checker.Covers(e.Object, written) }
 
 	for _, id := range s.Shape.Nodes {
 		stored := model.ReplicaOf(w.Node(id)).Store.OfKey(key)

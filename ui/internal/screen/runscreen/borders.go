@@ -8,7 +8,7 @@ import (
 
 // borders moves the borders between the panes.
 type borders struct {
-	*shared
+	shared *shared
 	view   *viewChoices
 	replan func() // brings the plan up to date with view
 }
@@ -29,10 +29,10 @@ func (b *borders) moveBorder(by layout.Offsets) tea.Cmd {
 	before := b.view.offsets
 	b.setOffsets(layout.Offsets{W: before.W + by.W, H: before.H + by.H})
 	switch {
-	case b.plan.division.Side.H == 0:
-		b.host.SetStatus(msgNoBorders)
+	case b.shared.plan.division.Side.H == 0:
+		b.shared.host.SetStatus(msgNoBorders)
 	case b.view.offsets == before:
-		b.host.SetStatus(msgBorderAtLimit)
+		b.shared.host.SetStatus(msgBorderAtLimit)
 	}
 	return nil
 }
@@ -41,12 +41,12 @@ func (b *borders) moveBorder(by layout.Offsets) tea.Cmd {
 func (b *borders) setOffsets(wanted layout.Offsets) {
 	b.view.offsets = wanted
 	b.replan()
-	b.view.offsets = b.plan.division.Offsets
+	b.view.offsets = b.shared.plan.division.Offsets
 }
 
 // resetArrangement puts the borders and the nodes back in their default places.
 func (b *borders) resetArrangement() tea.Cmd {
-	b.view.offsets, b.run.View.Order = layout.Offsets{}, nil
-	b.host.SetStatus(msgArrangementReset)
+	b.view.offsets, b.shared.run.View.Order = layout.Offsets{}, nil
+	b.shared.host.SetStatus(msgArrangementReset)
 	return nil
 }

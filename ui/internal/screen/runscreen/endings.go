@@ -65,7 +65,7 @@ func (s *Screen) switchBranch(by int) tea.Cmd {
 // findBothEndings returns the endings of a presented recording that has exactly two,
 // and the index of the one at the cursor. The index is -1 if there are none, or the cursor is at neither.
 func (c *clicker) findBothEndings() (both [2]pace.Ending, own int) {
-	r, player := c.run, c.findLecturePlayer()
+	r, player := c.shared.run, c.findLecturePlayer()
 	if player == nil || r.FollowsScenario() || r.Script.Head.Lesson.ID != "" || r.Script.Head.Lesson.Goal != "" {
 		return both, -1
 	}

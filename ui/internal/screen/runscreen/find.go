@@ -19,7 +19,7 @@ func (c *commands) findMatch(direction int) tea.Cmd {
 	const stepsPerCall = 25
 	search := c.newTextSearch(direction)
 
-	return c.startTask(task{
+	return c.shared.startTask(task{
 		advance: func() (status string, done bool) {
 			for i := 0; i < stepsPerCall && !done; i++ {
 				status, done = search.advance()
@@ -34,11 +34,11 @@ func (c *commands) findMatch(direction int) tea.Cmd {
 // a branch of the user's own, and where the user must not skip ahead: in the editor, in the audience of a live lecture,
 // and in a quiz.
 func (c *commands) newTextSearch(direction int) *textSearch {
-	r := c.run
+	r := c.shared.run
 	search := &textSearch{run: r.Session, played: r.Timeline.Line(), startStep: r.Timeline.Cursor().Step, direction: direction}
 
-	isEditing := c.plan.layers.readOnly
-	maySkipAhead := !isEditing && !c.config.Follower.HasStarted() && !r.Lesson.Quizzing
+	isEditing := c.shared.plan.layers.readOnly
+	maySkipAhead := !isEditing && !c.shared.config.Follower.HasStarted() && !r.Lesson.Quizzing
 	if tour := r.History.Tour(r.History.View); maySkipAhead && r.NextUnrevealedMove() != nil && !r.History.IsLineOpen() {
 		search.unplayed = &scriptSearch{run: r.Session, tour: tour, next: max(0, r.History.FindCursor(tour))}
 	}

@@ -57,9 +57,9 @@ func (e *editor) measure(to screen.Updater) tea.Cmd {
 		return nil
 	}
 
-	doc, tip := e.run.History.Doc(), e.run.History.LineEnd()
-	if p := e.preview; p == nil || p.doc != doc || (p.tip != tip && !e.playing) {
-		e.Pause()
+	doc, tip := e.shared.run.History.Doc(), e.shared.run.History.LineEnd()
+	if p := e.preview; p == nil || p.doc != doc || (p.tip != tip && !e.shared.playing) {
+		e.shared.Pause()
 		e.preview = &preview{doc: doc, tip: tip}
 	}
 
@@ -73,13 +73,13 @@ func (e *editor) measure(to screen.Updater) tea.Cmd {
 	}
 
 	p.isStarted = true
-	snapshot, nameOf, err := e.run.Journal.SnapshotOfLine()
+	snapshot, nameOf, err := e.shared.run.Journal.SnapshotOfLine()
 	if err != nil {
 		p.err = err
 		return nil
 	}
 	p.nameInCopy, e.measuring = nameOf, p
-	start := e.run.Timeline.Start().State()
+	start := e.shared.run.Timeline.Start().State()
 	return screen.Background(to, func() measuredMsg {
 		return measuredMsg{p, measureExport(rundoc.Open(snapshot, start), p.isOutdated.Load)}
 	})
@@ -118,7 +118,7 @@ func (e *editor) onMeasured(msg measuredMsg) {
 		e.preview.player = pace.NewPlayer(msg.schedule, e.edited.Session)
 		e.preview.player.Tour = e.preview.doc.TourLike(msg.schedule.Tour(), e.preview.nameInCopy)
 	}
-	if e.preview.isWanted && e.isOpen() && !e.host.HasDialog() {
+	if e.preview.isWanted && e.isOpen() && !e.shared.host.HasDialog() {
 		e.togglePreview()
 	}
 }
@@ -126,8 +126,8 @@ func (e *editor) onMeasured(msg measuredMsg) {
 // togglePreview starts or pauses the editor's preview, which plays the run as an export would show it.
 func (e *editor) togglePreview() tea.Cmd {
 	switch p := e.preview; {
-	case e.playing:
-		e.Pause()
+	case e.shared.playing:
+		e.shared.Pause()
 	case p == nil || p.err != nil: // there is nothing to play
 	case p.player == nil: // still being prepared; it starts when it is ready, if it is wanted then
 		p.isWanted = !p.isWanted
@@ -144,15 +144,15 @@ func (e *editor) playPreview(player *pace.Player) {
 	hasNextStep := isCursorInExport && player.Schedule.Step(player.Position().Step+1) != nil
 	if !hasNextStep {
 		player.Rewind()
-		e.run.Lesson.ForgetAnswers()
+		e.shared.run.Lesson.ForgetAnswers()
 	}
 
-	e.playing = true
-	e.scheduled = player
+	e.shared.playing = true
+	e.shared.scheduled = player
 }
 
 func (e *editor) previewFooterText() string {
-	if e.playing {
+	if e.shared.playing {
 		return "pause"
 	}
 	return "play"
@@ -161,7 +161,7 @@ func (e *editor) previewFooterText() string {
 // describeEdit returns the editor's line: the length of a replay, the cursor's time in it, and what
 // decides that length.
 func (e *editor) describeEdit() string {
-	p, h := e.preview, e.run.Journal.Header()
+	p, h := e.preview, e.shared.run.Journal.Header()
 	length := "Lasts … s"
 	switch {
 	case p == nil:
@@ -189,10 +189,10 @@ func (e *editor) describeEdit() string {
 }
 
 func (e *editor) describeTrim() string {
-	begin, end := e.run.Journal.Trim()
-	switch through := e.run.History.Doc().Trim().Through; {
+	begin, end := e.shared.run.Journal.Trim()
+	switch through := e.shared.run.History.Doc().Trim().Through; {
 	case begin > 0 || end > 0:
-		return fmt.Sprintf("steps %d–%d", begin, cmp.Or(end, len(e.run.Timeline.Line())-1))
+		return fmt.Sprintf("steps %d–%d", begin, cmp.Or(end, len(e.shared.run.Timeline.Line())-1))
 	case through != nil:
 		return "trim on branch " + through.Branch.Name
 	}
@@ -201,7 +201,7 @@ func (e *editor) describeTrim() string {
 
 // changeHeader applies an edit of the title, the speed or the pauses.
 func (e *editor) changeHeader(change func(h *script.Head)) error {
-	r, edits := e.run, e.run.Journal.Edits()
+	r, edits := e.shared.run, e.shared.run.Journal.Edits()
 	old, changed := r.Journal.Header(), r.Journal.Header()
 	change(&changed)
 	err := r.Journal.EditHeader(changed)
@@ -212,10 +212,10 @@ func (e *editor) changeHeader(change func(h *script.Head)) error {
 }
 
 func (e *editor) promptTitle() tea.Cmd {
-	return e.host.OpenPrompt(prompt.Prompt{
+	return e.shared.host.OpenPrompt(prompt.Prompt{
 		Label:     "title ",
 		Hint:      hintTitle,
-		Value:     e.run.Journal.Header().Title,
+		Value:     e.shared.run.Journal.Header().Title,
 		Suggested: true,
 		Submit: func(title string) prompt.Result {
 			if err := e.changeHeader(func(h *script.Head) { h.Title = title }); err != nil {
@@ -231,7 +231,7 @@ var speeds = []float64{0.25, 0.5, 0.75, 1, 1.25, 1.5, 2, 3, 4, 8, 16, 32}
 
 // changeSpeed selects the next higher (by = 1) or lower (by = -1) speed.
 func (e *editor) changeSpeed(by int) tea.Cmd {
-	i, isListed := slices.BinarySearch(speeds, cmp.Or(e.run.Journal.Header().Speed, 1))
+	i, isListed := slices.BinarySearch(speeds, cmp.Or(e.shared.run.Journal.Header().Speed, 1))
 	if isListed || by < 0 {
 		i += by
 	}

@@ -16,15 +16,15 @@ import (
 
 // beginStride starts the motion to the next stop. It cuts to the stop if nothing is to move, or to be seen too early.
 func (c *clicker) beginStride(stride *pace.Stride) tea.Cmd {
-	c.clearStatusAndPause()
-	c.run.Pace.EndHold()
-	if !c.config.Env.Motion || c.presenter.covering || c.view.mode != nil {
+	c.shared.clearStatusAndPause()
+	c.shared.run.Pace.EndHold()
+	if !c.shared.config.Env.Motion || c.presenter.covering || c.view.mode != nil {
 		c.endStride(stride.Finish())
 		return nil
 	}
 
 	c.keptText = c.copyText()
-	c.stride = stride
+	c.shared.stride = stride
 	c.continueStride(0)
 	return nil
 }
@@ -35,13 +35,13 @@ func (s *shared) IsMoving() bool { return s.playing || s.stride != nil }
 // copyText returns the text on the screen, or nil if the layout has none. It may be a caption, a note, a question or a
 // slide, none of which can be drawn once the run has moved on.
 func (c *clicker) copyText() *canvas.Canvas {
-	c.host.Redraw() // the last frame may be from before this stop
-	area, window := c.plan.Narration, c.host.Canvas()
+	c.shared.host.Redraw() // the last frame may be from before this stop
+	area, window := c.shared.plan.Narration, c.shared.host.Canvas()
 	if area.H <= 0 {
 		return nil
 	}
 
-	text := canvas.New(area.W, area.H, window.Theme(), c.config.ASCII)
+	text := canvas.New(area.W, area.H, window.Theme(), c.shared.config.ASCII)
 	copyCells(text, window.In(area))
 	return text
 }
@@ -60,21 +60,21 @@ func copyCells(to, from *canvas.Canvas) {
 }
 
 func (c *clicker) continueStride(elapsed time.Duration) {
-	if result, on := c.stride.Elapse(elapsed); !on {
+	if result, on := c.shared.stride.Elapse(elapsed); !on {
 		c.endStride(result)
 	}
 }
 
 // finishStride goes straight to the stop that the screen is moving to, and reports whether there is one.
 func (c *clicker) finishStride() bool {
-	if c.stride == nil {
+	if c.shared.stride == nil {
 		return false
 	}
-	c.endStride(c.stride.Finish())
+	c.endStride(c.shared.stride.Finish())
 	return true
 }
 
 // endStride pauses at the stop, and shows what the steps had to report.
 func (c *clicker) endStride(result action.Result) {
-	c.Notify(offerComparison(result, suffixPageDown))
+	c.shared.Notify(offerComparison(result, suffixPageDown))
 }

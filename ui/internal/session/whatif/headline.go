@@ -46,7 +46,7 @@ func (p *runPair) listWorded() []recap.Statement {
 	switch {
 	case first.Kind == recap.Blocked: // a write that has taken effect all the same is a surprise of its own
 		isWorded = second.Kind == recap.Failed && second.Write.Status == progress.Kept && len(p.caused[1].Findings) == 1
-	case first.Kind <= recap.StaleRead, first.Kind == recap.Split, first.Kind == recap.Stalled, first.Kind == recap.Deposed, first.Kind == recap.Outage:
+	case first.Kind <= recap.StaleRead, slices.Contains([]recap.Kind{recap.Split, recap.Stalled, recap.Deposed, recap.Outage}, first.Kind):
 	case isAboutValue:
 		isWorded = second.Kind.IsResult() && second.Kind != recap.Failed
 	case first.Kind == recap.Retried && second.Kind == recap.Takeover && p.hasCaused(recap.FewCopies):
