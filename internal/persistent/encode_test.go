@@ -28,7 +28,7 @@ func TestAppendEachEncodesEveryVersionAsAllYieldsIt(t *testing.T) {
 			for key, value := range m.All() {
 				want = appendPair(want, key, value)
 			}
-			if got := m.AppendEach([]byte("prefix "), appendPair); !bytes.Equal(got, want) {
+			if got := persistent.AppendEach(m, []byte("prefix "), appendPair); !bytes.Equal(got, want) {
 				t.Fatalf("step %d: got %s, want %s", step, got, want)
 			}
 		}
@@ -43,7 +43,7 @@ func TestAppendEachEncodesOnlyTheEndOfAGrowingMap(t *testing.T) {
 	for i := range entries {
 		m = m.Set(i, i)
 		encoded := 0
-		b = m.AppendEach(b[:0], func(b []byte, key, value int) []byte {
+		b = persistent.AppendEach(m, b[:0], func(b []byte, key, value int) []byte {
 			encoded++
 			return appendPair(b, key, value)
 		})

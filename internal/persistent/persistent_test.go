@@ -34,7 +34,7 @@ func TestEveryVersionOfAMapMatchesABuiltInMap(t *testing.T) {
 			t.Fatalf("version %d: got Last %d and Get(%d) %d, want those of %v", i, m.Last(), first, m.Get(first), models[i])
 		}
 		var got []int
-		for key := range m.Below(first) {
+		for key := range persistent.Below(m, first) {
 			got = slices.Insert(got, 0, key)
 		}
 		split := len(got)
@@ -56,9 +56,9 @@ func TestLastSharedIsJustBeforeTheFirstChange(t *testing.T) {
 		longer := m.Set(last, 0)
 		key := 1 + rng.Intn(last)
 		for changed, other := range map[int]persistent.Map[int, int]{key: longer.Set(key, 1), last: m} {
-			got := longer.LastShared(other)
-			if got >= changed || got != other.LastShared(longer) {
-				t.Fatalf("%d keys: got %d and %d, want one key below %d", last, got, other.LastShared(longer), changed)
+			got := persistent.LastShared(longer, other)
+			if got >= changed || got != persistent.LastShared(other, longer) {
+				t.Fatalf("%d keys: got %d and %d, want one key below %d", last, got, persistent.LastShared(other, longer), changed)
 			}
 			if got < changed-2*leafSize {
 				distant++

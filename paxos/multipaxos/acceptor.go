@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/declare/subject"
+	"synod/internal/persistent"
 	"synod/paxos/ballot"
 	"synod/paxos/internal/slots"
 	"synod/paxos/members"
@@ -42,7 +43,7 @@ var _ subject.LongLog = acceptor{}
 
 // FieldsAgainst implements [subject.LongLog].
 func (a acceptor) FieldsAgainst(other engine.Node) []engine.Field {
-	return a.fieldsFrom(a.votes.LastShared(other.(acceptor).votes.Map) - subject.LogContext)
+	return a.fieldsFrom(persistent.LastShared(a.votes.Map, other.(acceptor).votes.Map) - subject.LogContext)
 }
 
 // fieldsFrom returns the fields, without those of the slots before first.

@@ -23,7 +23,7 @@ func (e entries) withEntry(slot int, value string) entries {
 }
 
 // entriesAbove returns the entries in slots higher than the given one.
-func (e entries) entriesAbove(slot int) entries { return entries{e.Tail(slot + 1)} }
+func (e entries) entriesAbove(slot int) entries { return entries{persistent.Tail(e.Map, slot+1)} }
 
 // lastSlot returns the highest known slot, but at least base.
 func (e entries) lastSlot(base int) int { return max(base, e.Last()) }
@@ -42,7 +42,7 @@ func (e entries) String() string {
 }
 
 func (e entries) appendTo(b []byte) []byte {
-	return e.AppendEach(engine.AppendInt(b, int64(e.Len())), func(b []byte, slot int, value string) []byte {
+	return persistent.AppendEach(e.Map, engine.AppendInt(b, int64(e.Len())), func(b []byte, slot int, value string) []byte {
 		return engine.AppendString(engine.AppendInt(b, int64(slot)), value)
 	})
 }

@@ -5,6 +5,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/declare/subject"
+	"synod/internal/persistent"
 	"synod/paxos/ballot"
 	"synod/paxos/members"
 )
@@ -111,7 +112,8 @@ var _ subject.LongLog = server{}
 
 // FieldsAgainst implements [subject.LongLog].
 func (s server) FieldsAgainst(other engine.Node) []engine.Field {
-	s.log.Map = s.log.Tail(s.log.LastShared(other.(server).log.Map) - subject.LogContext)
+	lastShared := persistent.LastShared(s.log.Map, other.(server).log.Map)
+	s.log.Map = persistent.Tail(s.log.Map, lastShared-subject.LogContext)
 	return s.Fields()
 }
 

@@ -161,7 +161,7 @@ func (a acceptor) LastCells(n int) []engine.Cell {
 func lastCells[V any](log persistent.Map[int, V], n int, cellOf func(slot int, value V) engine.Cell) []engine.Cell {
 	cells := make([]engine.Cell, min(n, log.Len()))
 	i := len(cells)
-	for slot, value := range log.Backward() {
+	for slot, value := range persistent.Backward(log) {
 		if i == 0 {
 			break
 		}
@@ -194,7 +194,7 @@ func serverSays(n engine.Node) (says []string) {
 // showsValue reports whether the last command in the log that modifies key is a put of value, in
 // which case a caption need not repeat it.
 func (e entries) showsValue(key, value string) bool {
-	for _, command := range e.Backward() {
+	for _, command := range persistent.Backward(e.Map) {
 		if cmd := parseCommand(command); cmd.words[0] != opGet && len(cmd.words) > 1 && cmd.arg(0) == key {
 			return cmd.words[0] == opPut && cmd.arg(1) == value
 		}

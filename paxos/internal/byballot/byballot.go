@@ -44,7 +44,7 @@ func (x *Index) From(facts engine.Facts, b ballot.Ballot) iter.Seq[engine.Fact] 
 
 // Below yields the facts in the ballots below b, highest ballot first.
 func (x *Index) Below(facts engine.Facts, b ballot.Ballot) iter.Seq[engine.Fact] {
-	return flatten(x.fold.Over(facts).Below(sortKey(b)))
+	return flatten(persistent.Below(x.fold.Over(facts), sortKey(b)))
 }
 
 // Highest returns the newest fact in the highest ballot below b.

@@ -3,6 +3,7 @@ package journal
 import (
 	"synod/engine"
 	"synod/engine/declare/subject"
+	"synod/internal/persistent"
 	"synod/paxos/internal/card"
 )
 
@@ -127,7 +128,7 @@ func (j journalnode) Card() engine.Card {
 // entryAt returns a transaction in the colour of its writer's epoch. It counts as committed once its
 // segment is finalized.
 func (ss segments) entryAt(tx int) engine.Entry {
-	startedByTx := ss.Below(tx + 1) // segments are keyed by their first txid; this yields the newest first
+	startedByTx := persistent.Below(ss.Map, tx+1) // segments are keyed by their first txid; this yields the newest first
 	for _, s := range startedByTx {
 		if s.first <= tx && tx <= s.lastTxID() {
 			writerEpoch := s.epochs[tx-s.first]

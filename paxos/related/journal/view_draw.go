@@ -3,6 +3,7 @@ package journal
 import (
 	"synod/engine"
 	"synod/engine/panel"
+	"synod/internal/persistent"
 )
 
 // editLogStrip lays out the JournalNodes' logs by transaction ID, with a mark after each node's
@@ -17,7 +18,7 @@ func editLogStrip() *engine.Strip {
 			return out
 		},
 		Marks: func(n engine.Node) []engine.Mark {
-			for _, s := range n.(journalnode).segments.Backward() {
+			for _, s := range persistent.Backward(n.(journalnode).segments.Map) {
 				if s.finalized && len(s.epochs) > 0 {
 					return []engine.Mark{{Key: itoa(s.lastTxID()), Behind: true, Settles: true}}
 				}

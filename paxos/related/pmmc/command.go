@@ -74,7 +74,7 @@ func (p slotMap) String() string {
 }
 
 func (p slotMap) appendTo(b []byte) []byte {
-	return p.AppendEach(engine.AppendInt(b, int64(p.Len())), func(b []byte, slot int, c Command) []byte {
+	return persistent.AppendEach(p.Map, engine.AppendInt(b, int64(p.Len())), func(b []byte, slot int, c Command) []byte {
 		return engine.AppendString(engine.AppendInt(b, int64(slot)), c.String())
 	})
 }
