@@ -16,7 +16,7 @@ const maxPromotedMethods = 50
 // largeEmbeddings are the structs that may gain more, by their reason.
 var largeEmbeddings = map[string][]string{
 	"each layer of a frame is the one below it, with more to draw on": {
-		"ui/internal/picture/network.facts", "ui/internal/picture/network.surface", "ui/internal/picture/network.frame",
+		"ui/internal/picture/network.surface", "ui/internal/picture/network.frame",
 		"ui/internal/picture/network.cardLayer", "ui/internal/picture/network.messageLayer",
 	},
 	"it is the type that it embeds, with more state": {

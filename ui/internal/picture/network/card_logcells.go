@@ -63,20 +63,20 @@ func (t *logColumns) formatCell(c *content, index int) []Line {
 	room := t.cellWidth - Width(cellEdge+mark.Text)
 	tag = strings.TrimRight(" "+tag, " ")
 	if e.Tint.By != "" { // a long name in a ballot gives way to the value, but its number does not
-		tag = truncateText(tag, max(room-min(t.layer.entryRoom.textWidth, maxEntryWidth), Width(" "+itoa(e.Tint.Round)+".S1")))
+		tag = truncateText(tag, max(room-min(t.layer.net.entryRoom.textWidth, maxEntryWidth), Width(" "+itoa(e.Tint.Round)+".S1")))
 	}
-	width := min(max(t.layer.entryRoom.textWidth, Width(text)), room-Width(tag)) // the tags and the marks line up
-	value := t.layer.shortenText(text, width)
+	width := min(max(t.layer.net.entryRoom.textWidth, Width(text)), room-Width(tag)) // the tags and the marks line up
+	value := t.layer.net.shortenText(text, width)
 	return []Line{line(value+spaces(width-Width(value))+tag, mark)}
 }
 
 // nameEntry returns the text of an entry with its key if that fits, or if another command in its column would look the same.
 func (t *logColumns) nameEntry(index int, text, value string) string {
-	label := t.layer.labelWithKey(text, value)
+	label := t.layer.net.labelWithKey(text, value)
 	looksAlike := func(c *content) bool {
-		return c.log.at(index).Text == text && t.layer.labelWithKey(text, c.log.at(index).Value) != label
+		return c.log.at(index).Text == text && t.layer.net.labelWithKey(text, c.log.at(index).Value) != label
 	}
-	if Width(label)-t.layer.entryRoom.textWidth <= t.spareWidth || slices.ContainsFunc(t.cards, looksAlike) {
+	if Width(label)-t.layer.net.entryRoom.textWidth <= t.spareWidth || slices.ContainsFunc(t.cards, looksAlike) {
 		return label
 	}
 	return text
@@ -85,7 +85,7 @@ func (t *logColumns) nameEntry(index int, text, value string) string {
 // fillCell returns a text and its mark in the width of a cell, with a space between them if there is room.
 func (t *logColumns) fillCell(text, mark Span) Line {
 	room := t.cellWidth - Width(mark.Text)
-	text.Text = t.layer.shortenText(text.Text, room)
+	text.Text = t.layer.net.shortenText(text.Text, room)
 	if Width(text.Text) < room {
 		text.Text += " "
 	}
@@ -133,12 +133,12 @@ func (t *logColumns) formatTag(tint engine.Tint) string {
 	word := cmp.Or(t.termWord, "term")
 	switch {
 	case tint.By != "":
-		return itoa(tint.Round) + "." + t.layer.displayText(string(tint.By))
+		return itoa(tint.Round) + "." + t.layer.net.displayText(string(tint.By))
 	case tint.Round == 0:
 		return ""
 	case t.layer.plan.logLines > 1:
 		return word + " " + itoa(tint.Round)
-	case t.layer.words.IndexHasTerm, t.layer.isRealSystem() && t.layer.entryRoom.tint.Round < 2: // the heading or the card's title has it
+	case t.layer.net.words.IndexHasTerm, t.layer.net.isRealSystem() && t.layer.net.entryRoom.tint.Round < 2: // the heading or the card's title has it
 		return ""
 	}
 	return abbreviateTerm(word, tint.Round)
@@ -179,22 +179,22 @@ func (t *logColumns) listRemarks(log *logTail) (remarks []logRemark) {
 			}
 		case e.fault != "" && (e.fault == log.at(before).fault || t.findFirstWith(e.fault, index) != log):
 		case (e.fault == subject.Lost || e.fault == subject.Disputed) && !e.differs():
-			add(Danger|Bold, t.layer.committedWord()+", but "+e.fault, e.fault)
+			add(Danger|Bold, t.layer.net.committedWord()+", but "+e.fault, e.fault)
 		case e.fault != "":
 			add(Danger|Bold, e.fault)
 		case e.Note != "":
-			add(Plain|Bold, e.Note, t.layer.shortenText(e.Note, 2*maxEntryWidth), t.layer.shortenText(e.Note, t.cellWidth-1))
+			add(Plain|Bold, e.Note, t.layer.net.shortenText(e.Note, 2*maxEntryWidth), t.layer.net.shortenText(e.Note, t.cellWidth-1))
 		case e.learned != "" && sharesLearned:
 			shared := &remarks[len(remarks)-1]
-			shared.wordings = []string{"these differ: it knows what is " + t.layer.committedWord(), "differ, as it knows"}
+			shared.wordings = []string{"these differ: it knows what is " + t.layer.net.committedWord(), "differ, as it knows"}
 			shared.style = fillIf(e.isJustLearned, shared.style)
 		case e.learned != "":
 			sharesLearned = true
 			learned := t.nameEntry(index, e.learned, e.learnedValue)
-			known, short := learned+" is "+t.layer.committedWord(), t.layer.shortenText(learned, maxEntryWidth)
+			known, short := learned+" is "+t.layer.net.committedWord(), t.layer.net.shortenText(learned, maxEntryWidth)
 			add(fillIf(e.isJustLearned, Danger), "differs: it knows that "+known, "differs: "+known+" "+knownMark, "differs: knows "+short)
 		case e.differs() && !log.at(before).differs():
-			add(Danger, "differs from the "+t.layer.committedWord()+" entry", "differs from "+t.layer.committedWord(), "differs")
+			add(Danger, "differs from the "+t.layer.net.committedWord()+" entry", "differs from "+t.layer.net.committedWord(), "differs")
 		}
 		before = index
 	}
@@ -218,7 +218,7 @@ func (t *logColumns) findFirstWith(fault string, index int) *logTail {
 // describeReplaced returns the wordings for the entries that a log has just lost, such as "was fig t1, plum t1".
 func (t *logColumns) describeReplaced(replaced []oldEntry) []string {
 	tagged := prose.FormatEach(replaced, func(e oldEntry) string { return strings.TrimSpace(e.Text + " " + t.formatTag(e.Tint)) })
-	short := prose.FormatEach(replaced, func(e oldEntry) string { return t.layer.shortenText(e.Text, maxEntryWidth) })
+	short := prose.FormatEach(replaced, func(e oldEntry) string { return t.layer.net.shortenText(e.Text, maxEntryWidth) })
 	wordings := []string{"was " + strings.Join(tagged, ", "), "was " + strings.Join(short, ", ")}
 	if len(replaced) > 1 {
 		wordings = append(wordings, "was "+short[0]+" and "+itoa(len(replaced)-1)+" more")

@@ -50,7 +50,7 @@ func (t *logColumns) listUnapplied() (texts []string) {
 		return nil
 	}
 
-	own := t.layer.contents[t.layer.byID[engine.NodeID(service.Node)].index].log
+	own := t.layer.contents[t.layer.net.byID[engine.NodeID(service.Node)].index].log
 	if own == nil {
 		return nil
 	}
@@ -58,7 +58,7 @@ func (t *logColumns) listUnapplied() (texts []string) {
 		isWrong := func(c *content) bool { return c.log.at(index).fault != "" }
 		text, _ := t.findCommitted(index)
 		if e := own.at(index); text != "" && !e.Committed && !e.differs() && !slices.ContainsFunc(t.cards, isWrong) {
-			texts = append(texts, t.layer.shortenText(text, maxEntryWidth))
+			texts = append(texts, t.layer.net.shortenText(text, maxEntryWidth))
 		}
 	}
 	return texts
@@ -127,7 +127,7 @@ func (t *logColumns) judgeCommit(e *logEntry, index int, leader *content) string
 // ballots, because then even a leader's log may have gaps.
 func (t *logColumns) findNewestLeader() (newest *content) {
 	for _, c := range t.cards {
-		if c.leads && !t.layer.hasBallots() && (newest == nil || c.round > newest.round) {
+		if c.leads && !t.layer.net.hasBallots() && (newest == nil || c.round > newest.round) {
 			newest = c
 		}
 	}
@@ -187,7 +187,7 @@ func (t *logColumns) hasCommitFact(w *engine.World, index int) bool {
 // noteReplaced gives each log the entries that it has lost in the recent steps.
 func (cl *cardLayer) noteReplaced(contents []*content) {
 	for _, s := range cl.recent {
-		h := cl.byID[s.step.Choice.Actor()]
+		h := cl.net.byID[s.step.Choice.Actor()]
 		if h != nil && contents[h.index].log != nil && contents[h.index].log.replaced == nil {
 			log := contents[h.index].log
 			log.replaced, log.isJustReplaced = cl.findReplaced(s, h), s.isTold || s.fresh
@@ -197,10 +197,10 @@ func (cl *cardLayer) noteReplaced(contents []*content) {
 
 // findReplaced returns the entries that a step has removed from a host's log or overwritten.
 func (cl *cardLayer) findReplaced(s recentStep, h *host) (replaced []oldEntry) {
-	if replaced, known := cl.replacements[s.step]; known {
+	if replaced, known := cl.net.replacements[s.step]; known {
 		return replaced
 	}
-	r := &reader{net: cl.Network, View: &View{}}
+	r := &reader{net: cl.net, View: &View{}}
 	before, after := r.buildContent(s.step.From, h, r.readNodes(s.step.From, h)).log, r.buildContent(s.after, h, r.readNodes(s.after, h)).log
 	for index := before.last(); before != nil && after != nil && index >= max(before.first, after.first); index-- {
 		if old := before.at(index).Entry; conflicts(old, after.at(index).Entry) || (old.Text != "" && index > after.last()) {
@@ -208,9 +208,9 @@ func (cl *cardLayer) findReplaced(s recentStep, h *host) (replaced []oldEntry) {
 		}
 	}
 	slices.Reverse(replaced)
-	if cl.replacements == nil || len(cl.replacements) == maxLooks {
-		cl.replacements = map[*engine.Step][]oldEntry{}
+	if cl.net.replacements == nil || len(cl.net.replacements) == maxLooks {
+		cl.net.replacements = map[*engine.Step][]oldEntry{}
 	}
-	cl.replacements[s.step] = replaced
+	cl.net.replacements[s.step] = replaced
 	return replaced
 }

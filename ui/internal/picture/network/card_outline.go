@@ -17,7 +17,7 @@ func (t *versionTable) addOutline() {
 		return
 	}
 
-	lastHost := t.layer.peers.hosts[len(t.layer.peers.hosts)-1]
+	lastHost := t.layer.net.peers.hosts[len(t.layer.net.peers.hosts)-1]
 	bottom, hasBottomEdge := t.findOutlineBottom(lastHost)
 	top := t.layer.plan.heading.Y
 	left := t.layer.boxes[lastHost.index].X
@@ -55,7 +55,7 @@ func (t *versionTable) findOutlineBottom(lastHost *host) (y int, hasEdge bool) {
 // findDividers returns the y of each horizontal line between two replicas in the table. A divider needs a line that
 // has no text and no partition wall, and that is likely to stay free, so that the divider does not flicker.
 func (t *versionTable) findDividers() (dividers []int) {
-	hosts := t.layer.peers.hosts
+	hosts := t.layer.net.peers.hosts
 	for i := 1; i < len(hosts); i++ {
 		upper, lower := hosts[i-1], hosts[i]
 		upperY := t.layer.boxes[upper.index].Y

@@ -65,10 +65,10 @@ func (t *logColumns) describeTakeover(slots []subject.OpenSlot, count int) (line
 			lines = append(lines, append([]Line{slices.Concat(reports[0], bold(" → "), conclusions[0])}, summaries...))
 		case slot.Highest.Text == "":
 			gaps = append(gaps, bold(number))
-			fills = append(fills, bold(number+" "+t.layer.displayText(slot.Proposal.Text)))
+			fills = append(fills, bold(number+" "+t.layer.net.displayText(slot.Proposal.Text)))
 		default:
 			highest = append(highest, slices.Concat(bold(number+" "), t.formatVote(slot, slot.Highest)))
-			values = append(values, bold(number+" "+t.layer.displayText(slot.Highest.Text)))
+			values = append(values, bold(number+" "+t.layer.net.displayText(slot.Highest.Text)))
 		}
 	}
 
@@ -105,9 +105,9 @@ func joinAfter(start string, items []Line) (line Line) {
 
 // formatVote returns a reported vote with its ballot. The vote that the leader proposes again is filled.
 func (t *logColumns) formatVote(slot subject.OpenSlot, vote engine.Entry) Line {
-	text := strings.TrimSpace(t.layer.displayText(vote.Text) + " " + t.formatTag(vote.Tint))
+	text := strings.TrimSpace(t.layer.net.displayText(vote.Text) + " " + t.formatTag(vote.Tint))
 	if text != "" && vote == slot.Highest && slot.Proposal.Value == vote.Value && !t.layer.HasOpenQuestion {
-		return Line{{Text: text, Style: t.layer.tintHue(vote.Tint) | Filled | Bold}}
+		return Line{{Text: text, Style: t.layer.net.tintHue(vote.Tint) | Filled | Bold}}
 	}
 	return bold(cmp.Or(text, "no vote"))
 }
@@ -124,7 +124,7 @@ func (t *logColumns) describeSlot(slot subject.OpenSlot) (reports, conclusions, 
 		if r.Vote.Text != "" && r.Vote.Value != slot.Highest.Value {
 			rival = r.Vote
 		}
-		names[r.Vote] += t.layer.byID[r.From].name + " "
+		names[r.Vote] += t.layer.net.byID[r.From].name + " "
 	}
 
 	var named, unnamed []Line
@@ -142,7 +142,7 @@ func (t *logColumns) describeSlot(slot subject.OpenSlot) (reports, conclusions, 
 	}
 
 	var outcomes []string
-	highest, proposal, verdict := t.layer.displayText(slot.Highest.Text), t.layer.displayText(slot.Proposal.Text), "highest vote "
+	highest, proposal, verdict := t.layer.net.displayText(slot.Highest.Text), t.layer.net.displayText(slot.Proposal.Text), "highest vote "
 	switch {
 	case highest == "" && proposal == "":
 		outcomes, verdict = []string{"a gap so far"}, "no vote so far"
@@ -195,7 +195,7 @@ func (r *rowCard) drawTakeover(y int, bottom freeStretch, spare int) freeStretch
 			room -= spare + Width(" ")
 		}
 
-		wordings = append(wordings, bold(r.layer.shortenText(shortest, room)))
+		wordings = append(wordings, bold(r.layer.net.shortenText(shortest, room)))
 		line := slices.Concat(bold(" "), wordings[slices.IndexFunc(wordings, func(line Line) bool { return line.Width() <= room })])
 		if line.Width() < bottom.width() {
 			line = append(line, bold(" ")...)

@@ -40,8 +40,8 @@ type wordFitter struct {
 // newWordFitter returns a wordFitter for the picture's cards. In columns, a value without its field's name would
 // mislead, as a proposer's losing value does without "wanted". A store's values and a log's need no name.
 func (cl *cardLayer) newWordFitter(fit func([]*content) []fitted) wordFitter {
-	isInColumns := cl.peers == nil && !cl.hasLogs()
-	return wordFitter{net: cl.Network, fit: fit, keepsNames: isInColumns || !cl.prefersWholeWords, keepsContext: true}
+	isInColumns := cl.net.peers == nil && !cl.net.hasLogs()
+	return wordFitter{net: cl.net, fit: fit, keepsNames: isInColumns || !cl.prefersWholeWords, keepsContext: true}
 }
 
 // fitWords lays out cards. It shortens their words to shortword.Card if that saves something that countLosses counts,

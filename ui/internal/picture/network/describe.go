@@ -32,7 +32,7 @@ func (n *Network) Describe(v *View) (sentences []string) {
 	if view.isLocalView() { // a node cannot see the links or what is in flight
 		return sentences
 	}
-	f := &facts{Network: n, View: &view, cuts: n.cutsOf(view.World)}
+	f := &facts{net: n, View: &view, cuts: n.cutsOf(view.World)}
 	return slices.Concat(sentences, f.describeCuts(), f.describeTraffic())
 }
 
@@ -82,11 +82,11 @@ func (n *Network) describeRoleAndState(c *content) string {
 }
 
 func (f *facts) describeCuts() (sentences []string) {
-	sides := f.sidesOf(f.cuts)
+	sides := f.net.sidesOf(f.cuts)
 	if count := slices.Max(sides); count > 1 {
 		var parts []string
 		for side := range count {
-			parts = append(parts, strings.Join(namesOnSide(f.hosts, sides, side+1), ", "))
+			parts = append(parts, strings.Join(namesOnSide(f.net.hosts, sides, side+1), ", "))
 		}
 		sentences = append(sentences, "A partition separates "+strings.Join(parts, " from ")+".")
 	}

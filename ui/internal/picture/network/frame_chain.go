@@ -15,8 +15,8 @@ func (f *frame) readLinks() {
 
 	f.hasChain = declared.IsChain
 	for _, pair := range declared.Pairs {
-		from, to := f.byID[engine.NodeID(pair[0])], f.byID[engine.NodeID(pair[1])]
-		if f.hidden.has(pair[0]) || f.hidden.has(pair[1]) {
+		from, to := f.net.byID[engine.NodeID(pair[0])], f.net.byID[engine.NodeID(pair[1])]
+		if f.net.hidden.has(pair[0]) || f.net.hidden.has(pair[1]) {
 			continue
 		}
 		f.links = append(f.links, [2]*host{from, to})

@@ -4,9 +4,9 @@ import "slices"
 
 // addHeadings adds the names of the columns, unless a lesson hides all the cards below one.
 func (f *frame) addHeadings() {
-	isShown := func(h *host) bool { return !f.hidden.has(string(h.id)) }
+	isShown := func(h *host) bool { return !f.net.hidden.has(string(h.id)) }
 	for _, heading := range f.plan.headings {
-		isOfHiddenGroup := slices.ContainsFunc(f.groups, func(g *group) bool {
+		isOfHiddenGroup := slices.ContainsFunc(f.net.groups, func(g *group) bool {
 			card, x := f.plan.slots[g.hosts[0].index], heading.X+1 // it may stick out by a cell
 			return f.plan.shape == columnShape && card.X <= x && x < card.X+card.W && !slices.ContainsFunc(g.hosts, isShown)
 		})
@@ -18,8 +18,8 @@ func (f *frame) addHeadings() {
 
 // addLinks draws the links that are visible even while no message travels on them.
 func (f *frame) addLinks() {
-	for i, a := range f.hosts {
-		for _, b := range f.hosts[:i] {
+	for i, a := range f.net.hosts {
+		for _, b := range f.net.hosts[:i] {
 			isCut := f.cuts.has(a, b) && f.cuts.has(b, a)
 			if f.isPermanent(a, b) && !isCut && !f.hidesIdleLinks(a) && !f.hidesIdleLinks(b) {
 				f.addIdleLink(f.route(b, a))
@@ -32,7 +32,7 @@ func (f *frame) addLinks() {
 // That applies to an idle host among several requesters, such as proposers.
 func (f *frame) hidesIdleLinks(h *host) bool {
 	// A textbook protocol always keeps its links, since they teach who talks to whom.
-	mayHideLinks := f.isRealSystem() && f.plan.shape == columnShape && f.highlightsLastStep
+	mayHideLinks := f.net.isRealSystem() && f.plan.shape == columnShape && f.highlightsLastStep
 	isOneOfRequesters := !h.group.role.Hub && len(h.group.hosts) > 1
 	return mayHideLinks && isOneOfRequesters && !f.contents[h.index].hasActiveRound
 }

@@ -15,14 +15,14 @@ func (f *frame) addRail() {
 	if f.plan.rail.W == 0 || f.isLocalView() {
 		return
 	}
-	set := findNodeSet(f.declaredStatus(f.View))
+	set := findNodeSet(f.net.declaredStatus(f.View))
 	if set == nil {
 		return
 	}
 
 	var rows []int
-	for _, h := range f.hosts {
-		if f.isAmong(h, set.Nodes) {
+	for _, h := range f.net.hosts {
+		if f.net.isAmong(h, set.Nodes) {
 			rows = append(rows, f.plan.mainRow(f.boxes[h.index]))
 		}
 	}
@@ -37,7 +37,7 @@ func (f *frame) addRail() {
 		f.addRule("rail", Good, cell{left, y}, cell{spineX, y}, cell{spineX, top})
 	}
 
-	name := Line{{Text: f.displayText(set.Text), Style: Good | Bold}}
+	name := Line{{Text: f.net.displayText(set.Text), Style: Good | Bold}}
 	f.addMark(Mark{Text: Text{spineX - 1, top, name.truncate(f.plan.rail.W - 1)}})
 }
 

@@ -93,9 +93,9 @@ func (ml *messageLayer) isAwayFromCards(text Rect) bool {
 	if text.Y == ml.plan.h-1 {
 		return true
 	}
-	return !slices.ContainsFunc(ml.hosts, func(h *host) bool {
+	return !slices.ContainsFunc(ml.net.hosts, func(h *host) bool {
 		columns, rows := text.gaps(ml.boxes[h.index])
-		isInGutter := ml.shape == rowShape && !ml.isClientGroup(h.group)
+		isInGutter := ml.shape == rowShape && !ml.net.isClientGroup(h.group)
 		return rows < 0 && (isInGutter || columns < nearColumns)
 	})
 }

@@ -41,11 +41,11 @@ func (n *Network) isAmong(h *host, ids []engine.NodeID) bool {
 
 // storesCurrentKey reports whether a host stores the key on the hash ring. Without a ring, every host does.
 func (f *facts) storesCurrentKey(h *host) bool {
-	return f.hashRing == nil || f.isAmong(h, f.hashRing.Replicas) || f.isAmong(h, f.hashRing.Fallbacks)
+	return f.hashRing == nil || f.net.isAmong(h, f.hashRing.Replicas) || f.net.isAmong(h, f.hashRing.Fallbacks)
 }
 
 // isBystander reports whether a host is on the hash ring, but does not store the key in use.
 func (f *facts) isBystander(h *host) bool {
 	hasKeyInUse := f.hashRing != nil && f.hashRing.Replicas != nil
-	return hasKeyInUse && h.group == f.peers && !f.storesCurrentKey(h)
+	return hasKeyInUse && h.group == f.net.peers && !f.storesCurrentKey(h)
 }

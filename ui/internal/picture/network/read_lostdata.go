@@ -24,7 +24,7 @@ func (f *facts) noteLostData() {
 			continue
 		}
 
-		note := &f.notes[f.byID[p.Choice.From].index]
+		note := &f.notes[f.net.byID[p.Choice.From].index]
 		if note.texts == nil {
 			text := describeLostData(lost)
 			note.texts = []string{text + " at step " + itoa(p.Step), text}
@@ -42,7 +42,7 @@ func (f *facts) clearLostQuorums(notes []cardNote) {
 			continue
 		}
 
-		h := f.byID[c.From]
+		h := f.net.byID[c.From]
 		if c.Kind == "" || c.Kind == engine.Volatile { // it loses a promise or a vote only if that was not on disk
 			if f.hasForgotten(h, f.overlap.Write, p) || f.hasForgotten(h, f.overlap.Read, p) {
 				notes[h.index] = cardNote{}
@@ -50,10 +50,10 @@ func (f *facts) clearLostQuorums(notes []cardNote) {
 			continue
 		}
 
-		atCrash := f.tracker.Quorums(p)
+		atCrash := f.net.tracker.Quorums(p)
 		hasJoinedSince := func(q, old *engine.Quorum) bool {
 			isNew := q != nil && (old == nil || q.Tint != old.Tint || !slices.Equal(q.Nodes, old.Nodes))
-			return isNew && f.isAmong(h, q.Nodes)
+			return isNew && f.net.isAmong(h, q.Nodes)
 		}
 		if !hasJoinedSince(f.overlap.Write, atCrash.Write) && !hasJoinedSince(f.overlap.Read, atCrash.Read) {
 			notes[h.index] = cardNote{}
@@ -69,7 +69,7 @@ func (f *facts) hasForgotten(h *host, q *engine.Quorum, crash *timeline.Point) b
 	}
 	return slices.ContainsFunc(q.Nodes, func(id engine.NodeID) bool {
 		isHeldIn := func(w *engine.World) bool { return showsBallotOf(w.Node(id), q) }
-		return f.byID[id] == h && isHeldIn(crash.Parent.State()) && !isHeldIn(crash.State()) && !isHeldIn(f.World)
+		return f.net.byID[id] == h && isHeldIn(crash.Parent.State()) && !isHeldIn(crash.State()) && !isHeldIn(f.World)
 	})
 }
 

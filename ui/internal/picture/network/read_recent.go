@@ -71,7 +71,7 @@ func (f *facts) readRecentSteps() (steps []recentStep) {
 
 // appendStep appends the step that led to p, unless it cannot be recomputed.
 func (f *facts) appendStep(steps []recentStep, p *timeline.Point, isFresh bool) []recentStep {
-	step := f.tracker.Step(p)
+	step := f.net.tracker.Step(p)
 	if step == nil {
 		return steps
 	}

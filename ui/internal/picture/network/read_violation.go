@@ -37,11 +37,11 @@ func (f *facts) noteViolation() {
 	if !f.showsViolation() {
 		return
 	}
-	if f.evidence.at != f.At {
-		f.evidence = evidenceCache{f.At, f.findEvidence()}
+	if f.net.evidence.at != f.At {
+		f.net.evidence = evidenceCache{f.At, f.findEvidence()}
 	}
-	for _, mark := range f.evidence.marks {
-		h := f.byID[engine.NodeID(mark.Node)]
+	for _, mark := range f.net.evidence.marks {
+		h := f.net.byID[engine.NodeID(mark.Node)]
 		switch {
 		case h == nil:
 		case mark.Text == "" && f.notes[h.index].notable: // its own decision says more
@@ -54,13 +54,13 @@ func (f *facts) noteViolation() {
 }
 
 func (f *facts) findEvidence() (marks []chart.Mark) {
-	if history.Exists(f.sys) {
+	if history.Exists(f.net.sys) {
 		marks = history.Of(history.View{At: f.At}).Evidence()
 	}
 	if marks != nil || narrate.FindNewViolation(f.At) < 0 {
 		return marks
 	}
-	step := f.tracker.Step(f.At)
+	step := f.net.tracker.Step(f.At)
 	if step == nil {
 		return nil
 	}
@@ -69,11 +69,11 @@ func (f *facts) findEvidence() (marks []chart.Mark) {
 			marks = append(marks, chart.Mark{Node: string(id), Text: "in the quorum"})
 		}
 	}
-	return append(marks, chart.Mark{Node: string(narrate.Actor(f.sys, step.Choice))})
+	return append(marks, chart.Mark{Node: string(narrate.Actor(f.net.sys, step.Choice))})
 }
 
 // isWrongReply reports whether a step has delivered a reply to a client, and so violated a property.
 func (f *facts) isWrongReply(s *engine.Step) bool {
 	isLastStep := f.showsViolation() && s == f.lastStep() && narrate.FindNewViolation(f.At) >= 0
-	return isLastStep && f.isClientGroup(f.byID[s.Taken.To].group)
+	return isLastStep && f.net.isClientGroup(f.net.byID[s.Taken.To].group)
 }
