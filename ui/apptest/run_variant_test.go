@@ -211,7 +211,7 @@ func TestCustomNodeNamesReplaceIDsInAllOutput(t *testing.T) {
 			"plain text": r.Text(&out, transcript.Options{}), "Mermaid": export.Diagram{Run: r, Stretch: export.Whole(r)}.Mermaid(&out),
 			"ShiViz":  export.ShiViz(&out, r, export.Whole(r)),
 			"SVG":     export.Picture{Line: r.Line(), From: 1, To: r.End.Step}.SVG(&out),
-			"handout": export.Handout{Runs: []*transcript.Run{r}}.Write(&out),
+			"handout": export.Handout{Runs: []*transcript.PlayedRun{r}}.Write(&out),
 			"figure":  writeFigure(&out, r),
 		} {
 			if err != nil {
@@ -249,7 +249,7 @@ func TestCustomNodeNamesReplaceIDsInAllOutput(t *testing.T) {
 var intendedIDs = regexp.MustCompile(`\(\w+\) · `)
 
 // playWithNodeNames plays a preset's choices with a custom name for each node.
-func playWithNodeNames(t *testing.T, preset string) (r *transcript.Run, ids []string) {
+func playWithNodeNames(t *testing.T, preset string) (r *transcript.PlayedRun, ids []string) {
 	t.Helper()
 	p, ok := presets.Find(preset)
 	if !ok {
@@ -278,7 +278,7 @@ func playWithNodeNames(t *testing.T, preset string) (r *transcript.Run, ids []st
 }
 
 // writeFigure writes the last ten steps of a run as SVG.
-func writeFigure(out io.Writer, r *transcript.Run) error {
+func writeFigure(out io.Writer, r *transcript.PlayedRun) error {
 	f, err := export.FigureOf(r, strconv.Itoa(max(1, r.End.Step-9))+".."+strconv.Itoa(r.End.Step))
 	if err != nil {
 		return err

@@ -17,7 +17,7 @@ import (
 func (a *app) diffCommand() *cobra.Command {
 	var screen bool
 	cmd := newCommand("diff A B [--screen]", cobra.ExactArgs(2), func(args []string) error {
-		runs := [2]*transcript.Run{}
+		runs := [2]*transcript.PlayedRun{}
 		for i, arg := range args {
 			r, err := a.loadAndPlay(arg)
 			if err != nil {
@@ -41,7 +41,7 @@ func (a *app) diffCommand() *cobra.Command {
 
 // printDiff prints the differences in the headers, the point of divergence, the steps and the final
 // states. As with diff(1), the exit status is 1 if the runs differ.
-func (a *app) printDiff(names []string, runs [2]*transcript.Run) error {
+func (a *app) printDiff(names []string, runs [2]*transcript.PlayedRun) error {
 	lines := [2][]*timeline.Point{runs[0].Line(), runs[1].Line()}
 	heads := udiff.Unified(names[0], names[1], headerText(runs[0].Script), headerText(runs[1].Script))
 	steps := udiff.Unified(names[0]+", steps", names[1]+", steps", stepsText(lines[0]), stepsText(lines[1]))

@@ -12,7 +12,7 @@ import (
 )
 
 // playToExport is playToShow for an export of all that a script's trim keeps; see acceptForExport.
-func (a *app) playToExport(s *script.Script) (*transcript.Run, error) {
+func (a *app) playToExport(s *script.Script) (*transcript.PlayedRun, error) {
 	r, err := playToShow(s)
 	if err != nil {
 		return nil, err
@@ -22,7 +22,7 @@ func (a *app) playToExport(s *script.Script) (*transcript.Run, error) {
 
 // acceptForExport refuses a run that has lost some of the recorded steps that --steps selects. If the run may differ from
 // its file in another way, it warns of that, and returns the run with the notice as its first note.
-func (a *app) acceptForExport(r *transcript.Run, steps string) (*transcript.Run, error) {
+func (a *app) acceptForExport(r *transcript.PlayedRun, steps string) (*transcript.PlayedRun, error) {
 	lastStep := r.Script.Head.End
 	if steps != "" && !strings.HasSuffix(steps, "..") {
 		stretch, err := export.Find(r, steps)

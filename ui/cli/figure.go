@@ -23,7 +23,7 @@ const networkView, gridView, sequenceView = "network", "grid", "sequence"
 var figureViews = []string{networkView, gridView, sequenceView}
 
 // exportFigure writes a figure of one step, several steps or a range.
-func (a *app) exportFigure(fm *clip.Format, kind *generated.Kind, e *exportFlags, r *transcript.Run) error {
+func (a *app) exportFigure(fm *clip.Format, kind *generated.Kind, e *exportFlags, r *transcript.PlayedRun) error {
 	if err := e.checkFigureFlags(fm); err != nil {
 		return err
 	}

@@ -166,7 +166,7 @@ func (a *app) writeExercise(arg string, to *outputFile) error {
 }
 
 // playToPublish plays a script, and returns as much of its run as others may have.
-func (a *app) playToPublish(s *script.Script) (*transcript.Run, error) {
+func (a *app) playToPublish(s *script.Script) (*transcript.PlayedRun, error) {
 	r, err := a.playToExport(s)
 	if err != nil {
 		return nil, err

@@ -46,7 +46,7 @@ func (p *ownPrograms) undecidedWalks(sys *engine.System, seed uint64) (*explore.
 
 // doubtReplay fails a replay in which the user's programs, if any, have read a file of another run. It returns an error
 // if the replay must not be printed.
-func (a *app) doubtReplay(r *transcript.Run) error {
+func (a *app) doubtReplay(r *transcript.PlayedRun) error {
 	if a.programs == nil {
 		return nil
 	}

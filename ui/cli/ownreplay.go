@@ -15,7 +15,7 @@ import (
 // judgeSkippedSteps decides a replay with the user's programs that left steps out, unless --go-on was
 // given. Such a run may meet its expectations although the bug is still there, so it fails unless a new
 // search finds no violation either.
-func (a *app) judgeSkippedSteps(r *transcript.Run) {
+func (a *app) judgeSkippedSteps(r *transcript.PlayedRun) {
 	if a.programs == nil || r.Err != nil || a.programs.cmd.Flags().Changed("go-on") {
 		return
 	}

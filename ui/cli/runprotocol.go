@@ -72,7 +72,7 @@ func (a *app) runProtocol(m meaning, flags runFlags) error {
 
 // printSampleJSON prints a sample run, with the properties that its protocol reports without promising them. These are
 // scored in a replay, so that no step reports their violation.
-func (a *app) printSampleJSON(r *transcript.Run) error {
+func (a *app) printSampleJSON(r *transcript.PlayedRun) error {
 	extended := *r.Script
 	cfg := &extended.Head.Config
 	if p := r.Start.Protocol(); slices.Equal(cfg.Promised, p.Play.Promised) { // a real system may have its own list
@@ -129,7 +129,7 @@ func serveRequests(cluster *script.Script, seed uint64, n int) (*session.Session
 
 // narrateSample returns the key moments of a run with their reasons, and then the results of its requests and any
 // violated invariants.
-func narrateSample(r *transcript.Run, seed uint64) []string {
+func narrateSample(r *transcript.PlayedRun, seed uint64) []string {
 	const indent, width = "      ", 74
 	sys := r.Start.System()
 	lines := []string{r.Script.Head.Title, fmt.Sprintf("%s; seed %d", narrate.DescribeRoles(sys), seed), ""}

@@ -224,7 +224,7 @@ func (ss *searchStart) applyAssumptions(lines []string) error {
 
 // findPoint returns the point that at names (a mark, a point such as b7, "end" or a step number),
 // or nil.
-func findPoint(r *transcript.Run, at string) *timeline.Point {
+func findPoint(r *transcript.PlayedRun, at string) *timeline.Point {
 	if p := r.Find(at); p != nil || at == tui.AtEnd {
 		if p == nil {
 			return r.End

@@ -185,7 +185,7 @@ func (a *app) encodeRunInURL(r *runview.Run) (url, omitted string, err error) {
 
 // withOpeningPoint gives the address of a shared run a suffix, such as "@b7", that opens it at the user's cursor.
 // The address stays unchanged if the cursor is at the start, or on a branch that is not shared.
-func withOpeningPoint(address string, shared *transcript.Run, cursor *timeline.Point) string {
+func withOpeningPoint(address string, shared *transcript.PlayedRun, cursor *timeline.Point) string {
 	// The shared run may have fewer branches than the user's, and thus other IDs. To find the cursor's
 	// counterpart, take the same steps from the shared run's start.
 	start := shared.Line()[0]

@@ -197,7 +197,7 @@ func (j *exportJob) checkSource() (notice string, err error) {
 
 // prepareClip sets j.content for a format that shows many steps: a web page of cards, an animation, or a
 // description of the run. For a long animation it returns the estimated size in bytes, and otherwise 0.
-func (j *exportJob) prepareClip(r *transcript.Run) (estimate int64, err error) {
+func (j *exportJob) prepareClip(r *transcript.PlayedRun) (estimate int64, err error) {
 	format, page := j.format, clip.PageOptions{ASCII: j.look.ASCII, Progress: j.progress}
 	if beside := j.look.Beside; beside != nil {
 		page.Beside, page.Second = beside.Words, beside.Open
@@ -221,7 +221,7 @@ func (j *exportJob) prepareClip(r *transcript.Run) (estimate int64, err error) {
 	return estimate, err
 }
 
-func (j *exportJob) prepareLink(r *transcript.Run) error {
+func (j *exportJob) prepareLink(r *transcript.PlayedRun) error {
 	beside := cmp.Or(j.look.Beside, &Beside{})
 	fragment, omitted, err := clip.Link(r, link.Contents{Beside: beside.Words, Second: beside.Open})
 	if errors.Is(err, link.ErrLong) {
@@ -233,7 +233,7 @@ func (j *exportJob) prepareLink(r *transcript.Run) error {
 }
 
 // prepareStill prepares a diagram of the trimmed run or, outside the run screen, an image of the cursor's state.
-func (j *exportJob) prepareStill(r *transcript.Run) error {
+func (j *exportJob) prepareStill(r *transcript.PlayedRun) error {
 	steps := j.cursor
 	switch h := &r.Script.Head; j.subject {
 	case "screen":
@@ -256,7 +256,7 @@ func (j *exportJob) prepareStill(r *transcript.Run) error {
 	return nil
 }
 
-func (j *exportJob) prepareFilm(r *transcript.Run, s export.Stretch) (estimate int64, err error) {
+func (j *exportJob) prepareFilm(r *transcript.PlayedRun, s export.Stretch) (estimate int64, err error) {
 	o := j.look
 	o.Open, o.Motion, o.Image = r.Script, j.format.Animated, j.format.IsImage() || j.format.IsMovingImage()
 	o.Replay = o.Beside == nil && story.IsToldInAnimation(r.Script)

@@ -192,7 +192,7 @@ type Graph struct {
 	Title      Forms
 	Versions   []Version // each follows its parents
 	Omitted    int       // the number of earlier versions
-	Comparison *Comparison
+	Comparison *VersionComparison
 }
 
 // Version is a node of a Graph.
@@ -207,8 +207,8 @@ type Version struct {
 	IsLit   bool // it is on the path of the current value
 }
 
-// Comparison is two versions, compared counter by counter.
-type Comparison struct {
+// VersionComparison is two versions, compared counter by counter.
+type VersionComparison struct {
 	Title   Text
 	Rows    [][]Text // the first is the heading
 	Remarks []Text

@@ -73,7 +73,7 @@ func (c *keyChart) side(v, other *evidence.WrittenVersion, o version.Object) com
 }
 
 // describeComparison returns the counters or the timestamps of two versions, and what the replica did.
-func (c *keyChart) describeComparison(x *comparison) *chart.Comparison {
+func (c *keyChart) describeComparison(x *comparison) *chart.VersionComparison {
 	a, b := c.side(x.held, x.arrived, x.merge.Held), c.side(x.arrived, x.held, x.merge.Arrived)
 	heading := func(v comparedVersion, shared string) chart.Text {
 		if a.isShared || b.isShared {
@@ -85,7 +85,7 @@ func (c *keyChart) describeComparison(x *comparison) *chart.Comparison {
 	if x.merge.Basis == evidence.ByArrival && !c.cluster.CompareVersions {
 		title = c.name(x.by) + " does not compare"
 	}
-	out := &chart.Comparison{Title: chart.Say(chart.Strong, title)}
+	out := &chart.VersionComparison{Title: chart.Say(chart.Strong, title)}
 	out.Rows = [][]chart.Text{{chart.Say(chart.Faint, "counter"), heading(a, "stored"), nil, heading(b, "incoming")}}
 	if c.cluster.Scheme == version.LastWriter {
 		out.Rows[0][0] = nil

@@ -42,7 +42,7 @@ func findProtocol(name string) *engine.Protocol { return presets.Protocols().Fin
 // pearOrApple are the calls of two competing proposers.
 const pearOrApple = "P1 propose pear, P2 propose apple"
 
-func playScenario(t testing.TB, p presets.Preset) *transcript.Run {
+func playScenario(t testing.TB, p presets.Preset) *transcript.PlayedRun {
 	t.Helper()
 	run, err := transcript.Play(p.Script, presets.Protocols())
 	if err != nil {

@@ -20,22 +20,22 @@ type Side struct {
 	Answer    string                    // the answer to Question
 }
 
-// Answer is one run's answer to the question of a Comparison.
+// Answer is one run's answer to the question of an AnswerPair.
 type Answer struct {
 	Gist        // the short answer (Word), and what to highlight
 	Why  string // a one-sentence reason
 }
 
-// Comparison states the difference between two runs as one question with two answers.
-type Comparison struct {
+// AnswerPair states the difference between two runs as one question with two answers.
+type AnswerPair struct {
 	Question string // empty if no difference was found
 	Answers  [2]Answer
 }
 
 // Compare returns the first question that two runs answer differently. Swapping the runs gives the
 // same question.
-func Compare(sides [2]Side) Comparison {
-	for _, ask := range []func([2]Side) (Comparison, bool){compareScripted, compareViolations, compareResponses,
+func Compare(sides [2]Side) AnswerPair {
+	for _, ask := range []func([2]Side) (AnswerPair, bool){compareScripted, compareViolations, compareResponses,
 		compareDecisions, compareLeaderLogs, compareMessageCounts} {
 		c, differ := ask(sides)
 		if !differ {
@@ -46,11 +46,11 @@ func Compare(sides [2]Side) Comparison {
 		}
 		return c
 	}
-	return Comparison{}
+	return AnswerPair{}
 }
 
 // compareScripted compares the answers to a question that both scenarios ask.
-func compareScripted(sides [2]Side) (c Comparison, differ bool) {
+func compareScripted(sides [2]Side) (c AnswerPair, differ bool) {
 	if sides[0].Question == "" || sides[0].Question != sides[1].Question {
 		return c, false
 	}
@@ -87,7 +87,7 @@ func (s *Side) cursor() *timeline.Point { return s.Line[len(s.Line)-1] }
 func (s *Side) world() *engine.World { return s.cursor().State() }
 
 // compareViolations checks whether exactly one of the runs violated an invariant.
-func compareViolations(sides [2]Side) (c Comparison, differ bool) {
+func compareViolations(sides [2]Side) (c AnswerPair, differ bool) {
 	violations := [2]*timeline.Point{sides[0].latestViolation(), sides[1].latestViolation()}
 	if (violations[0] == nil) == (violations[1] == nil) {
 		return c, false
@@ -146,7 +146,7 @@ func (s *Side) operationSubject(op *engine.Op) string {
 }
 
 // compareResponses looks for a request that has a response in only one of the runs.
-func compareResponses(sides [2]Side) (c Comparison, differ bool) {
+func compareResponses(sides [2]Side) (c AnswerPair, differ bool) {
 	others, last := sides[1].world().History().Ops(), ""
 	for _, op := range sides[0].world().History().Ops() {
 		about := sides[0].operationSubject(op)
@@ -191,7 +191,7 @@ func (s *Side) explainResponse(op *engine.Op) string {
 
 // compareDecisions looks for a value that occurs in both runs but is decided in only one. Of several, it takes the
 // first in alphabetical order.
-func compareDecisions(sides [2]Side) (c Comparison, differ bool) {
+func compareDecisions(sides [2]Side) (c AnswerPair, differ bool) {
 	decided := [2]map[string]Answer{sides[0].decidedValues(), sides[1].decidedValues()}
 
 	var disputed []string
@@ -349,7 +349,7 @@ func (s *Side) describeValue(value string) string {
 
 // compareLeaderLogs looks for a position at which the leaders of the two runs hold different
 // values.
-func compareLeaderLogs(sides [2]Side) (c Comparison, differ bool) {
+func compareLeaderLogs(sides [2]Side) (c AnswerPair, differ bool) {
 	var held [2]map[string]Gist
 	for i := range sides {
 		held[i] = sides[i].leaderCells()
@@ -403,7 +403,7 @@ func (s *Side) leaderCells() map[string]Gist {
 
 // compareMessageCounts compares the numbers of messages sent, unless the runs are so long that
 // counting would mean taking all their steps again.
-func compareMessageCounts(sides [2]Side) (c Comparison, differ bool) {
+func compareMessageCounts(sides [2]Side) (c AnswerPair, differ bool) {
 	if max(len(sides[0].Line), len(sides[1].Line)) > timeline.Window {
 		return c, false
 	}

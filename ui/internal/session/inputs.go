@@ -10,7 +10,7 @@ import (
 	"synod/ui/internal/storage/recfile"
 )
 
-// This file keeps the account of inputs and the recording in step. An input is a line of the language, whether the user
+// This file keeps the log of inputs and the recording in step. An input is a line of the language, whether the user
 // has just made it or a file has: both pass through setInputs, so a reopened run behaves as it did.
 
 // IsScripted reports whether the script has taken the step to p.

@@ -75,7 +75,7 @@ func (in *Inquiry) containsQuery(text string) bool {
 
 // CompareWithoutFaults compares the run with the one that has none of the user's recent faults. It returns
 // nil if no fault of the user leads to the cursor.
-func (in *Inquiry) CompareWithoutFaults() *whatif.Comparison {
+func (in *Inquiry) CompareWithoutFaults() *whatif.ComparedRuns {
 	s := in.session
 	lastFault := s.LastIntervention().ComparedPoint()
 	if lastFault == nil {

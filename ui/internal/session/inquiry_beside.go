@@ -59,8 +59,8 @@ func (sec *SecondRun) ScriptTo(p *timeline.Point) *script.Script {
 
 // entriesFor returns the step to a point of the second run as a recording has it, after its inputs.
 func (sec *SecondRun) entriesFor(p *timeline.Point) []script.Entry {
-	if sec.account != nil {
-		return sec.account.EntriesFor(p)
+	if sec.inputLog != nil {
+		return sec.inputLog.EntriesFor(p)
 	}
 	if sec.doc != nil && sec.doc.FirstVisit(p) != nil {
 		return sec.doc.EntriesFor(p)

@@ -34,8 +34,8 @@ type SecondRun struct {
 	head      *script.Head   // nil if its first point is not the start of a script
 
 	// One of these knows who has caused its steps.
-	doc     *rundoc.Doc      // of its own script
-	account *whatif.InputLog // of the first run
+	doc      *rundoc.Doc      // of its own script
+	inputLog *whatif.InputLog // of the first run
 }
 
 // comparisonQuestion is the question that a scenario's header declares for comparisons, with the
@@ -68,10 +68,10 @@ func (a *comparisonQuestion) evalAt(p *timeline.Point) (question, answer string)
 
 // Compare returns the first question that the two runs answer differently at left and right.
 // call[i] returns the display name of a value in run i.
-func (sec *SecondRun) Compare(left, right *timeline.Point, call [2]func(string) string) narrate.Comparison {
+func (sec *SecondRun) Compare(left, right *timeline.Point, call [2]func(string) string) narrate.AnswerPair {
 	if sec.Points == nil && right.Step < left.Step && left.State().Protocol().Name != right.State().Protocol().Name {
 		no := narrate.Answer{Gist: narrate.Gist{Word: "no"}, Why: "Compare with one of its own scenarios instead."}
-		return narrate.Comparison{Question: "Can the protocol take these steps?",
+		return narrate.AnswerPair{Question: "Can the protocol take these steps?",
 			Answers: [2]narrate.Answer{{Gist: narrate.Gist{Word: "yes"}}, no}}
 	}
 
@@ -132,7 +132,7 @@ func (in *Inquiry) OpenNamed(words string, protocols script.Registry) (*SecondRu
 	if run := in.findRun(words); run != nil {
 		title := s.NameBranch(run[len(run)-1])
 		return &SecondRun{Selector: words, Title: title, Pairs: timeline.InStep(s.Timeline.Start(), run),
-			Points: run, head: &s.Script.Head, account: s.Inputs}, nil
+			Points: run, head: &s.Script.Head, inputLog: s.Inputs}, nil
 	}
 	switch target := runname.FindWithoutFiles(words); target.Kind {
 	case runname.Scenario:
@@ -170,7 +170,7 @@ func (in *Inquiry) mirrorWithChange(words string, protocols script.Registry) (*S
 		return nil, err
 	}
 	return &SecondRun{Selector: words, Title: "same steps, " + words, Pairs: timeline.Shadow(s.Timeline.Start(), w),
-		head: &head, account: s.Inputs}, nil
+		head: &head, inputLog: s.Inputs}, nil
 }
 
 // changedStart applies the configuration change that words describes to head, and returns the

@@ -54,7 +54,7 @@ crash c2
 - c1
 `
 
-func playScript(t *testing.T, src string) *transcript.Run {
+func playScript(t *testing.T, src string) *transcript.PlayedRun {
 	t.Helper()
 	s, err := script.Parse("test.synod", []byte(src))
 	if err != nil {
@@ -70,7 +70,7 @@ func playScript(t *testing.T, src string) *transcript.Run {
 	return r
 }
 
-func renderDiagram(t *testing.T, r *transcript.Run, from, to int) string {
+func renderDiagram(t *testing.T, r *transcript.PlayedRun, from, to int) string {
 	t.Helper()
 	var out bytes.Buffer
 	if err := (export.Picture{Title: r.Script.Head.Title, Line: r.Line(), From: from, To: to}).SVG(&out); err != nil {
@@ -79,7 +79,7 @@ func renderDiagram(t *testing.T, r *transcript.Run, from, to int) string {
 	return out.String()
 }
 
-func renderMarkdown(t *testing.T, r *transcript.Run, from, to int) string {
+func renderMarkdown(t *testing.T, r *transcript.PlayedRun, from, to int) string {
 	t.Helper()
 	var out bytes.Buffer
 	if err := (export.Page{Run: r, From: from, To: to}).Markdown(&out); err != nil {
@@ -271,7 +271,7 @@ func TestMarkdownEscapesUserText(t *testing.T) {
 			t.Errorf("%q is not written as\n%s\nin\n%s", c.written, c.want, page)
 		}
 		var handout strings.Builder
-		if err := (export.Handout{Runs: []*transcript.Run{r}}).Write(&handout); err != nil {
+		if err := (export.Handout{Runs: []*transcript.PlayedRun{r}}).Write(&handout); err != nil {
 			t.Fatal(err)
 		}
 		if want := strings.ReplaceAll(c.want, "\n> ", "\n"); !strings.Contains(handout.String(), "\n\n"+want+"\n\n") {

@@ -28,7 +28,7 @@ import (
 // Figure is an illustration for a slide or a paper: one or more panels with a state each, or a
 // sequence diagram. It uses the words of the network view, and ends with a legend.
 type Figure struct {
-	Run      *transcript.Run
+	Run      *transcript.PlayedRun
 	Panels   []Panel
 	Time     *diagram.Sequence // if set, drawn instead of Panels
 	Grid     bool              // the panels show the state grid, or the history, instead of the network
@@ -243,7 +243,7 @@ const Chapters = "chapters"
 // each chapter). Empty means the key steps: those that the header names, or else the first violation, or
 // else the last. The key steps show the history or the state grid. Of other steps, several show the
 // grid, and a single one the picture that the terminal shows.
-func FigureOf(r *transcript.Run, steps string) (f *Figure, err error) {
+func FigureOf(r *transcript.PlayedRun, steps string) (f *Figure, err error) {
 	f = &Figure{Run: r}
 	m := newMomentIndex(r)
 	switch {
@@ -282,7 +282,7 @@ func selectsPicture(e *script.Entry) bool {
 }
 
 // scriptedPicture returns the picture that the script asks for at a point, or "".
-func scriptedPicture(r *transcript.Run, at *timeline.Point) (word string) {
+func scriptedPicture(r *transcript.PlayedRun, at *timeline.Point) (word string) {
 	current := ""
 	for _, ev := range r.Events {
 		if e := ev.Entry; selectsPicture(e) {

@@ -18,7 +18,7 @@ import (
 	"synod/ui/internal/picture/diagram/vector"
 )
 
-func renderFigure(t *testing.T, name, steps string, change func(*export.Figure)) (*transcript.Run, string) {
+func renderFigure(t *testing.T, name, steps string, change func(*export.Figure)) (*transcript.PlayedRun, string) {
 	t.Helper()
 	p, _ := presets.Find(name)
 	r, err := transcript.Play(p.Script, presets.Protocols())

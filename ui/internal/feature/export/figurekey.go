@@ -89,7 +89,7 @@ func keyPoint(m *momentIndex) *timeline.Point {
 
 // noteAt returns the author's narration about a point, or "". What follows a later chapter title is about
 // that chapter, unless it is all there is.
-func noteAt(r *transcript.Run, at *timeline.Point) string {
+func noteAt(r *transcript.PlayedRun, at *timeline.Point) string {
 	var paragraphs []string
 	for _, ev := range r.Events {
 		switch e := ev.Entry; {

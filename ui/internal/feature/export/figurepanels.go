@@ -353,7 +353,7 @@ func usedRows(pic *network.Picture) (rows int) {
 }
 
 // delaysAfter returns the delays that follow p if that is the end of r, which may be nil.
-func delaysAfter(r *transcript.Run, p *timeline.Point) []explain.DelayEvent {
+func delaysAfter(r *transcript.PlayedRun, p *timeline.Point) []explain.DelayEvent {
 	if r == nil || p != r.End {
 		return nil
 	}

@@ -25,11 +25,11 @@ type Film struct {
 	Theme  *canvas.Theme
 	Auto   bool // no theme was requested, so HTML follows the reader's light or dark preference around the screens
 	ASCII  bool
-	Count  int              // the number of frames; a note that is taller than the screen adds one for each further page
-	Rest   time.Duration    // the maximum Hold of any frame
-	Frames iter.Seq[*Frame] // can be iterated repeatedly
-	Fonts  *raster.Fonts    // for characters that the embedded font lacks; may be nil
-	Run    *transcript.Run  // lets HTML describe the outcome of each step; may be nil
+	Count  int                   // the number of frames; a note that is taller than the screen adds one for each further page
+	Rest   time.Duration         // the maximum Hold of any frame
+	Frames iter.Seq[*Frame]      // can be iterated repeatedly
+	Fonts  *raster.Fonts         // for characters that the embedded font lacks; may be nil
+	Run    *transcript.PlayedRun // lets HTML describe the outcome of each step; may be nil
 }
 
 // prefetchFrames yields the frames, rendering each in a goroutine while the caller handles the

@@ -23,23 +23,23 @@ import (
 // where it is asked, and ends with the answers and the steps that demonstrate them.
 type Handout struct {
 	Title  string // defaults to the title of the first run
-	Runs   []*transcript.Run
+	Runs   []*transcript.PlayedRun
 	ASCII  bool                                     // write only ASCII
 	Blank  bool                                     // omit the answers
 	Beside func(p Picture) (file string, err error) // saves a diagram and returns its file name; nil omits diagrams
 
-	comparisons map[*transcript.Run]*Figure // by the run at whose end each is shown
+	comparisons map[*transcript.PlayedRun]*Figure // by the run at whose end each is shown
 }
 
 // Compare adds to the answers a comparison of the end of r, one of h.Runs, with a second run; see
 // Figure.Compare.
-func (h *Handout) Compare(r *transcript.Run, words string, other *script.Script, protocols script.Registry) error {
+func (h *Handout) Compare(r *transcript.PlayedRun, words string, other *script.Script, protocols script.Registry) error {
 	f, err := FigureOf(r, "")
 	if err != nil {
 		return err
 	}
 	if h.comparisons == nil {
-		h.comparisons = map[*transcript.Run]*Figure{}
+		h.comparisons = map[*transcript.PlayedRun]*Figure{}
 	}
 	f.ASCII, h.comparisons[r] = h.ASCII, f
 	return f.Compare(words, other, protocols)
@@ -122,7 +122,7 @@ func (h *handoutWriter) writeLabelled(label, text string) {
 // writeRun writes a run, with its exercise at the mark where that begins. The events between a
 // question and the next question or chapter would reveal the answer, so they move to the answer
 // section. It returns the events after the exercise, which belong with the solution.
-func (h *handoutWriter) writeRun(r *transcript.Run) (solved []*script.Event) {
+func (h *handoutWriter) writeRun(r *transcript.PlayedRun) (solved []*script.Event) {
 	lesson := &r.Script.Head.Lesson
 	for _, ev := range r.Events {
 		h.askedAt[ev.Point] = h.askedAt[ev.Point] || ev.Entry.Kind == script.Ask
@@ -337,7 +337,7 @@ func (h *handoutWriter) writeExercise(l *script.Lesson) {
 }
 
 // writeSolution describes each step of the exercise's solution.
-func (h *handoutWriter) writeSolution(r *transcript.Run) {
+func (h *handoutWriter) writeSolution(r *transcript.PlayedRun) {
 	l := r.Script.Head.Lesson
 	if len(l.Solution) == 0 {
 		return

@@ -53,7 +53,7 @@ func (f *Film) HTML(out io.Writer) error {
 	case f.Theme.IsLight():
 		theme = "light"
 	}
-	return cardpage.Write(out, &cardpage.Run{Lesson: deck}, theme, f.ASCII)
+	return cardpage.Write(out, &cardpage.RunCards{Lesson: deck}, theme, f.ASCII)
 }
 
 // cardsOf returns the cards of a frame, which share a picture: one for each question, and one for the

@@ -17,9 +17,9 @@ import (
 	"synod/ui/internal/feature/export/transcript"
 )
 
-type exportFunc func(io.Writer, *transcript.Run, export.Stretch) error
+type exportFunc func(io.Writer, *transcript.PlayedRun, export.Stretch) error
 
-func renderWith(t *testing.T, f exportFunc, r *transcript.Run, s export.Stretch) string {
+func renderWith(t *testing.T, f exportFunc, r *transcript.PlayedRun, s export.Stretch) string {
 	t.Helper()
 	var out bytes.Buffer
 	if err := f(&out, r, s); err != nil {
@@ -181,6 +181,6 @@ func TestITFStatesAreComplete(t *testing.T) {
 	}
 }
 
-func writeMermaid(out io.Writer, r *transcript.Run, s export.Stretch) error {
+func writeMermaid(out io.Writer, r *transcript.PlayedRun, s export.Stretch) error {
 	return export.Diagram{Run: r, Stretch: s}.Mermaid(out)
 }

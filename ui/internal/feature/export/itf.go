@@ -75,7 +75,7 @@ type itfFact struct {
 
 // ITF writes a range of a run in the Informal Trace Format: the state before the first step, and
 // the state after each step.
-func ITF(out io.Writer, r *transcript.Run, s Stretch) error {
+func ITF(out io.Writer, r *transcript.PlayedRun, s Stretch) error {
 	t := itfTrace{
 		Meta: map[string]any{
 			"format":      "ITF",

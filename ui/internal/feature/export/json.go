@@ -9,7 +9,7 @@ import (
 
 // JSON writes the document that synod run --json prints, restricted to the events in s and the endings that fork
 // within it.
-func JSON(out io.Writer, r *transcript.Run, s Stretch) error {
+func JSON(out io.Writer, r *transcript.PlayedRun, s Stretch) error {
 	d := r.Document()
 	if s.From > 1 || s.To < r.End.Step {
 		isSelected := selectPoints(r, s)
@@ -21,7 +21,7 @@ func JSON(out io.Writer, r *transcript.Run, s Stretch) error {
 }
 
 // selectPoints returns the IDs of the points in s, and of those on the kept branches that fork before its last step.
-func selectPoints(r *transcript.Run, s Stretch) map[string]bool {
+func selectPoints(r *transcript.PlayedRun, s Stretch) map[string]bool {
 	line, isSelected := r.Line(), map[string]bool{}
 	last := line[min(s.To, r.End.Step)]
 	for _, p := range line[max(0, s.From-1) : last.Step+1] {

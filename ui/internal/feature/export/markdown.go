@@ -22,7 +22,7 @@ import (
 
 // Page is a range of a run to be written as Markdown.
 type Page struct {
-	Run      *transcript.Run
+	Run      *transcript.PlayedRun
 	From, To int  // the first and last step, inclusive, counting from 1
 	ASCII    bool // write only ASCII
 }

@@ -22,7 +22,7 @@ import (
 
 // Diagram is a range of a run to be written as a Mermaid sequence diagram.
 type Diagram struct {
-	Run *transcript.Run
+	Run *transcript.PlayedRun
 	Stretch
 	ASCII bool // write only ASCII; the rendered diagram is the same
 }

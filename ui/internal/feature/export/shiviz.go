@@ -37,7 +37,7 @@ var ErrNoEvents = errors.New("no step is taken, and ShiViz opens no empty log")
 
 // ShiViz writes a range of a run as a log in ShiViz's default format: for each step, a description
 // and then the host and its vector clock. The clocks count only events in the range.
-func ShiViz(out io.Writer, r *transcript.Run, s Stretch) error {
+func ShiViz(out io.Writer, r *transcript.PlayedRun, s Stretch) error {
 	line := r.Line()
 	var causes timeline.Causes
 	causes.Follow(line)

@@ -16,7 +16,7 @@ type Picture struct {
 	ASCII    bool              // write only ASCII
 	Messages bool              // also show the messages that are still in flight at the end
 
-	Run *transcript.Run // if set, the picture also names the delays after its last step
+	Run *transcript.PlayedRun // if set, the picture also names the delays after its last step
 
 	network bool    // draw the network after the last step instead
 	asks    bool    // see Panel

@@ -24,7 +24,7 @@ type Stretch struct {
 }
 
 // Whole returns the range that covers all of r.
-func Whole(r *transcript.Run) Stretch {
+func Whole(r *transcript.PlayedRun) Stretch {
 	m := newMomentIndex(r)
 	return Stretch{Last: len(m.points) - 1, From: 1, To: r.End.Step}
 }
@@ -32,7 +32,7 @@ func Whole(r *transcript.Run) Stretch {
 // momentIndex lists the points that the screen shows as a script plays, and the chapters among
 // them.
 type momentIndex struct {
-	run      *transcript.Run
+	run      *transcript.PlayedRun
 	points   []*timeline.Point
 	chapters []chapter
 }
@@ -42,7 +42,7 @@ type chapter struct {
 	at    int // the index of its first moment
 }
 
-func newMomentIndex(r *transcript.Run) *momentIndex {
+func newMomentIndex(r *transcript.PlayedRun) *momentIndex {
 	m := &momentIndex{run: r, points: []*timeline.Point{r.Line()[0]}}
 	for i := range r.Events {
 		switch ev := &r.Events[i]; ev.Entry.Kind {
@@ -58,7 +58,7 @@ func newMomentIndex(r *transcript.Run) *momentIndex {
 }
 
 // ListNarratedMoments returns the moments of r that have narration or a question.
-func ListNarratedMoments(r *transcript.Run) (at []int) {
+func ListNarratedMoments(r *transcript.PlayedRun) (at []int) {
 	moment := 0
 	for i := range r.Events {
 		switch ev := &r.Events[i]; ev.Entry.Kind {
@@ -77,7 +77,7 @@ func ListNarratedMoments(r *transcript.Run) (at []int) {
 
 // Find parses a range such as 3..12, ..12 or chosen..b7, or a single endpoint. An endpoint is a
 // step number, a mark, a point or a chapter title.
-func Find(r *transcript.Run, text string) (Stretch, error) {
+func Find(r *transcript.PlayedRun, text string) (Stretch, error) {
 	m := newMomentIndex(r)
 	if at := m.findChapter(text); at >= 0 {
 		return m.stretchBetween(m.chapterEndpoint(at), m.chapterEndpoint(at))

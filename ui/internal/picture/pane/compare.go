@@ -16,8 +16,8 @@ import (
 	"synod/ui/internal/text/textwidth"
 )
 
-// Comparison is the input for drawing a comparison of two runs.
-type Comparison struct {
+// ComparisonView is the input for drawing a comparison of two runs.
+type ComparisonView struct {
 	Title       [2]string // the title of each run
 	View        [2]View
 	Beat        timeline.Beat
@@ -26,7 +26,7 @@ type Comparison struct {
 	IsLocalView bool          // both are drawn in that node's local view
 	ExtraSteps  int           // steps that the second run has taken after the first ended
 
-	Contrast        narrate.Comparison
+	Contrast        narrate.AnswerPair
 	Moment, Moments int       // the current moment and their number; 0: aligned step by step
 	WaitingChoices  [2]string // the choice that each side waits to take at the end of its moment, if any
 
@@ -49,7 +49,7 @@ var (
 )
 
 // SideTitle returns the title above picture i.
-func (b *Comparison) SideTitle(i int) string {
+func (b *ComparisonView) SideTitle(i int) string {
 	if b.Node != "" {
 		return b.Title[i]
 	}
@@ -71,7 +71,7 @@ func (b *Comparison) SideTitle(i int) string {
 
 // DrawDifferences draws where two runs first differ, what the last step did in each, and how their
 // states differ now.
-func DrawDifferences(c *canvas.Canvas, b *Comparison) {
+func DrawDifferences(c *canvas.Canvas, b *ComparisonView) {
 	w, h := c.Size()
 	p := newPalette(b.View[0].World.System())
 	first, did, now := b.firstDifferenceLines(w), b.stepLines(w), b.stateDifferenceLines(w)
@@ -89,7 +89,7 @@ func DrawDifferences(c *canvas.Canvas, b *Comparison) {
 }
 
 // DrawProjectorDifferences is DrawDifferences for a projector: in bold, and with the first difference last.
-func DrawProjectorDifferences(c *canvas.Canvas, b *Comparison) {
+func DrawProjectorDifferences(c *canvas.Canvas, b *ComparisonView) {
 	w, h := c.Size()
 	p := newPalette(b.View[0].World.System())
 	lines := b.View[0].truncateLines(slices.Concat(b.stepLines(w), b.stateDifferenceLines(w), b.firstDifferenceLines(w)), max(0, h), w)
@@ -100,7 +100,7 @@ func DrawProjectorDifferences(c *canvas.Canvas, b *Comparison) {
 }
 
 // DifferencesHeight returns the number of lines that DrawDifferences needs at width w.
-func DifferencesHeight(b *Comparison, w int) int {
+func DifferencesHeight(b *ComparisonView, w int) int {
 	return len(b.firstDifferenceLines(w)) + len(b.stepLines(w)) + len(b.stateDifferenceLines(w))
 }
 
@@ -124,7 +124,7 @@ func labelledLines(label string, st canvas.Style, text string, ink canvas.Style,
 }
 
 // firstDifferenceLines returns DescribeFirstDifference as labelled lines.
-func (b *Comparison) firstDifferenceLines(w int) []line {
+func (b *ComparisonView) firstDifferenceLines(w int) []line {
 	if b.Node != "" {
 		return labelledLines("to "+b.View[0].World.System().Protocol().NodeName(b.Node), canvas.Select.Bold(),
 			"the two are indistinguishable: its local state is the same in both.", canvas.Plain.Bold(), w)
@@ -133,11 +133,11 @@ func (b *Comparison) firstDifferenceLines(w int) []line {
 }
 
 // DescribeFirstDifference describes in one sentence where the two runs first differ.
-func (b *Comparison) DescribeFirstDifference() string {
+func (b *ComparisonView) DescribeFirstDifference() string {
 	return narrate.WithDisplayNamesIn(b.View[0].World, b.describeFirst())
 }
 
-func (b *Comparison) describeFirst() string {
+func (b *ComparisonView) describeFirst() string {
 	f := b.Beat.First
 	if f == nil {
 		if b.ExtraSteps > 0 {
@@ -180,7 +180,7 @@ func refusalReason(err error) string {
 }
 
 // stepLines describes the last step of each run, or once if they are the same, and adds the narration.
-func (b *Comparison) stepLines(w int) (out []line) {
+func (b *ComparisonView) stepLines(w int) (out []line) {
 	if b.Node != "" {
 		return labelledLines("answer", canvas.Frame, b.TwinResult, canvas.Plain, w)
 	}
@@ -202,7 +202,7 @@ func (b *Comparison) stepLines(w int) (out []line) {
 
 // describeIdleSecond returns why the second run did not follow the first run's last step, or "" if
 // it did.
-func (b *Comparison) describeIdleSecond() string {
+func (b *ComparisonView) describeIdleSecond() string {
 	second, receiver := b.View[1].World, b.View[0].Point.Choice.To
 	switch waiting := second.History().Pending(receiver); {
 	case b.Beat.Missed != nil && waiting != nil && second.System().Role(receiver).Client: // its answer has not been sent
@@ -220,7 +220,7 @@ func (b *Comparison) describeIdleSecond() string {
 }
 
 // stateDifferenceLines lists the differences between the two current states.
-func (b *Comparison) stateDifferenceLines(w int) []line {
+func (b *ComparisonView) stateDifferenceLines(w int) []line {
 	if b.IsLocalView {
 		return labelledLines("globally", canvas.Frame, "they differ: "+b.View[0].keyOf("fog")+" leaves the local view", canvas.Plain, w)
 	}

@@ -66,7 +66,7 @@ const minComparedPicture = 6
 // DrawText draws the text of the comparison, and returns the row for each run's title and the area
 // for its picture. The runs are side by side, or else stacked. Until they differ, the first has the whole
 // width, and the second's rectangles are empty.
-func (b *Comparison) DrawText(c *canvas.Canvas, sideBySide bool) (titles, pictures [2]canvas.Rect) {
+func (b *ComparisonView) DrawText(c *canvas.Canvas, sideBySide bool) (titles, pictures [2]canvas.Rect) {
 	w, h := c.Size()
 	levels, runW := 2, w
 	switch {
@@ -189,19 +189,19 @@ func (a textArea) draw(c *canvas.Canvas, v *View) {
 
 // sharesText reports whether both runs have taken the same step to the same state, so that one
 // description serves both.
-func (b *Comparison) sharesText() bool {
+func (b *ComparisonView) sharesText() bool {
 	left, right := &b.View[0], &b.View[1]
 	return b.Node != "" || (left.Diff.None() && left.Point.Step == right.Point.Step && left.Point.Choice == right.Point.Choice)
 }
 
 // isOnePicture reports whether the two runs have been the same so far.
-func (b *Comparison) isOnePicture() bool {
+func (b *ComparisonView) isOnePicture() bool {
 	return b.Node == "" && b.Beat.First == nil && b.Moments == 0 && b.sharesText()
 }
 
 // composeText returns the text, wrapped to width w above both runs and to runW above one. With
 // large, the answers are in large letters.
-func (b *Comparison) composeText(w, runW int, sideBySide, large bool) *comparedText {
+func (b *ComparisonView) composeText(w, runW int, sideBySide, large bool) *comparedText {
 	t := &comparedText{sideBySide: sideBySide}
 	switch {
 	case b.Node != "":
@@ -239,7 +239,7 @@ func (b *Comparison) composeText(w, runW int, sideBySide, large bool) *comparedT
 
 // addBriefly adds the text of two runs whose pictures tell the outcomes: the step, once if it is the same in
 // both, the narration across the whole width, and any answers.
-func (b *Comparison) addBriefly(t *comparedText, w, runW int) {
+func (b *ComparisonView) addBriefly(t *comparedText, w, runW int) {
 	left, right := &b.View[0], &b.View[1]
 	switch idle := b.describeIdleSecond(); {
 	case left.Point.Parent == nil:
@@ -260,12 +260,12 @@ func (b *Comparison) addBriefly(t *comparedText, w, runW int) {
 }
 
 // showsAnswers reports whether the screen shows a question that the runs answer differently.
-func (b *Comparison) showsAnswers() bool {
+func (b *ComparisonView) showsAnswers() bool {
 	return b.Contrast.Question != "" && b.Question == nil && b.View[0].Covered&(CoverSentence|CoverObserver) == 0
 }
 
 // headingLines returns the question that the runs answer differently, with the number of the moment.
-func (b *Comparison) headingLines(w int) []line {
+func (b *ComparisonView) headingLines(w int) []line {
 	heading := line{text: b.Contrast.Question, ink: canvas.Select.Bold()}
 	if b.Moments == 0 {
 		return wrapLine(heading, w, false)
@@ -277,7 +277,7 @@ func (b *Comparison) headingLines(w int) []line {
 }
 
 // describeDivergence is DescribeFirstDifference in one line. A difference from the start is mentioned only there.
-func (b *Comparison) describeDivergence() string {
+func (b *ComparisonView) describeDivergence() string {
 	switch f := b.Beat.First; {
 	case f == nil:
 	case f.Left.Parent != nil:
@@ -293,7 +293,7 @@ const minReasonWidth = 16
 
 // answerLines returns the answer of run i and its reason. An answer keeps its colour if the runs are
 // swapped.
-func (b *Comparison) answerLines(i, w int, large bool) (out []line) {
+func (b *ComparisonView) answerLines(i, w int, large bool) (out []line) {
 	a, v := &b.Contrast.Answers[i], &b.View[i]
 	ink := canvas.Hue(0)
 	switch {
@@ -328,7 +328,7 @@ func (b *Comparison) answerLines(i, w int, large bool) (out []line) {
 // addStep adds the last step of run i (0 or 1) of a comparison to area, at width w: the headline, the outcomes and
 // the reason. Without allActions, the headline has only the step's main action. If the second run did not follow the
 // first run's step, it gets a sentence on why instead. Parts that the presenter covers are left out.
-func (b *Comparison) addStep(area *textArea, i, w int, allActions bool) {
+func (b *ComparisonView) addStep(area *textArea, i, w int, allActions bool) {
 	v := &b.View[i]
 	if text := b.describeIdleSecond(); i == 1 && text != "" && v.Covered == 0 {
 		area.add(stepRank, line{x: v.captionIndent(), text: text, ink: canvas.Plain.Bold()}.wrap(w))
@@ -372,7 +372,7 @@ func (b *Comparison) addStep(area *textArea, i, w int, allActions bool) {
 // addRun adds the chapter, the last step and the narration of run i. A script that starts without
 // narration is introduced by its summary. The narration yields to a question, and to the answers at a
 // shared moment, which follow it.
-func (b *Comparison) addRun(area *textArea, i, w int) {
+func (b *ComparisonView) addRun(area *textArea, i, w int) {
 	v, rank := &b.View[i], narrationRank
 	for _, e := range v.VisibleEntries() {
 		if e.Kind == script.Chapter && v.Covered == 0 {

@@ -16,8 +16,8 @@ import (
 // viewChoices is how the user has chosen to look at a run. It is a value: its methods change nothing else.
 type viewChoices struct {
 	layoutMode        layout.Mode
-	homeLayout        layout.Mode        // Network or Study: where the layout key returns to
-	mode              runview.Comparison // replaces the frame, unless it is nil
+	homeLayout        layout.Mode            // Network or Study: where the layout key returns to
+	mode              runview.ComparisonMode // replaces the frame, unless it is nil
 	mainView          *paneKind
 	isSideViewFocused bool // in a large window the current view has the focus in its own pane, beside the network
 	local             bool // only what the selected node can know is shown
@@ -236,7 +236,7 @@ func (c *viewChoices) prefersGrid(r *runview.Run) bool {
 	if c.picture != noPicture {
 		return c.picture == gridPicture
 	}
-	if comparison, comparing := c.mode.(*compare.Comparison); comparing {
+	if comparison, comparing := c.mode.(*compare.SideBySide); comparing {
 		return comparison.HasHistories()
 	}
 	return r != nil && (r.Lesson.ShowsGrid() || (r.ShowsSummary() && r.Histories() != nil))

@@ -108,7 +108,7 @@ func (s *Screen) openOtherEnding(both [2]compare.Ending) (*session.SecondRun, er
 
 // showsBothEndings reports whether the screen has the page that showBothEndings opens.
 func (s *Screen) showsBothEndings() bool {
-	comparison, ok := s.mode.(*compare.Comparison)
+	comparison, ok := s.mode.(*compare.SideBySide)
 	return ok && comparison.EndingTitles() != nil
 }
 

@@ -41,7 +41,7 @@ func (s *Screen) compareIndistinguishable() tea.Cmd {
 // showsLocalView reports whether the screen shows only what one node can know, either of a single run or of two
 // compared runs. The rest is said to be "in fog".
 func (c *viewChoices) showsLocalView() bool {
-	comparison, comparing := c.mode.(*compare.Comparison)
+	comparison, comparing := c.mode.(*compare.SideBySide)
 	return c.local || (comparing && comparison.InFog())
 }
 

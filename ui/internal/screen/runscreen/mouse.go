@@ -99,7 +99,7 @@ func (s *Screen) Click(at tea.Mouse, target canvas.Target) tea.Cmd {
 	if s.showsTextSlide() {
 		return nil
 	}
-	if c, ok := s.mode.(*compare.Comparison); ok && c.IsInSecondPicture(at.X, at.Y) {
+	if c, ok := s.mode.(*compare.SideBySide); ok && c.IsInSecondPicture(at.X, at.Y) {
 		return nil // only the first run takes steps
 	}
 	_, inNetwork := target.(network.Target)

@@ -129,8 +129,8 @@ type Update struct {
 	omitsEdits bool // a note, a mark or the trim is on the steps that need a copy
 }
 
-// Run is what a document needs of a session.
-type Run struct {
+// RunState is what a document needs of a session.
+type RunState struct {
 	History  *rundoc.Editor
 	Position rundoc.Position // where a saved file should end
 	Snapshot func() (*script.Script, error)
@@ -138,7 +138,7 @@ type Run struct {
 
 // Prepare returns the file's new content with the changes to a run, without writing it. An error says why the file
 // cannot be saved in place, so that the user has to save a copy.
-func (d *Document) Prepare(r Run) (*Update, error) {
+func (d *Document) Prepare(r RunState) (*Update, error) {
 	if err := d.checkInPlace(); err != nil {
 		return nil, err
 	}
@@ -150,7 +150,7 @@ func (d *Document) Prepare(r Run) (*Update, error) {
 
 // withChanges returns the document's text with the changes to a run. To be safe, it parses the new text again, and
 // fails unless that describes the intended run.
-func (d *Document) withChanges(r Run) (*Update, error) {
+func (d *Document) withChanges(r RunState) (*Update, error) {
 	if d.source == nil {
 		snapshot, err := r.Snapshot()
 		if err != nil {

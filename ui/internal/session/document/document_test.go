@@ -58,7 +58,7 @@ func openFile(t *testing.T, text string) (*document.Document, *session.Session) 
 
 func save(t *testing.T, d *document.Document, s *session.Session) (text string, needsCopy bool) {
 	t.Helper()
-	u, err := d.Prepare(document.Run{History: s.History, Position: s.Journal.SavedPosition(), Snapshot: s.Journal.Snapshot})
+	u, err := d.Prepare(document.RunState{History: s.History, Position: s.Journal.SavedPosition(), Snapshot: s.Journal.Snapshot})
 	if err == nil {
 		err = d.Write(u)
 	}

@@ -35,7 +35,7 @@ var (
 
 // Draft returns a copy of the document with the user's unsaved edits, so that they survive the end of a run. opened is the
 // script of that run.
-func (d *Document) Draft(r Run, opened *script.Script) (*Draft, error) {
+func (d *Document) Draft(r RunState, opened *script.Script) (*Draft, error) {
 	// The edits are written into the user's own text if possible, and else into a printout of the opened script.
 	next := *d
 	if d.Origin != UserFile || d.checkInPlace() != nil {

@@ -144,7 +144,7 @@ func TestWhatIfInAClassEndsOnItsResult(t *testing.T) {
 		immediate := s.Inquiry.CompareWithoutFaults()
 		end := playOut(s)
 
-		for _, got := range []*whatif.Comparison{immediate, s.Inquiry.CompareWithoutFaults()} {
+		for _, got := range []*whatif.ComparedRuns{immediate, s.Inquiry.CompareWithoutFaults()} {
 			if text := got.Headline + " " + got.Reason + " " + got.Scope; !strings.Contains(text, c.want) {
 				t.Errorf("%s@%s, %s: got %q, want %q", c.scene, c.at, c.fault, text, c.want)
 			}

@@ -165,7 +165,7 @@ func reopen(t *testing.T, s *script.Script) *session.Session {
 	return reopened
 }
 
-func snapshotOfLine(t *testing.T, s *session.Session) *transcript.Run {
+func snapshotOfLine(t *testing.T, s *session.Session) *transcript.PlayedRun {
 	saved, _, err := s.Journal.SnapshotOfLine()
 	if err != nil {
 		t.Fatal(err)
@@ -403,7 +403,7 @@ func continueInPlace(t *testing.T, text string, act func(*session.Session)) (*se
 	s.PlayTo(session.AtEnd)
 	act(s)
 
-	update, err := file.Prepare(document.Run{History: s.History, Position: s.Journal.SavedPosition(), Snapshot: s.Journal.Snapshot})
+	update, err := file.Prepare(document.RunState{History: s.History, Position: s.Journal.SavedPosition(), Snapshot: s.Journal.Snapshot})
 	if err == nil {
 		err = file.Write(update)
 	}

@@ -3,15 +3,15 @@
 //
 // Suppose that a script crashes C, writes tea, restarts C and reads. The user crashes B before the write.
 //
-//   - The [InputLog] notes that the user has caused this step, and keeps the rest of the script as a [Run].
-//   - Playing on asks that Run for each step. It makes the write, skips the deliveries to B, waits until the
+//   - The [InputLog] notes that the user has caused this step, and keeps the rest of the script as a [Runner].
+//   - Playing on asks that Runner for each step. It makes the write, skips the deliveries to B, waits until the
 //     write has timed out, and goes on with the restart and the read.
-//   - [InputLog.Compare] plays the same Run once with the crash and once without. After several faults, it
+//   - [InputLog.Compare] plays the same Runner once with the crash and once without. After several faults, it
 //     also plays their subsets, to find a smallest one that is enough for the difference.
 //   - Undo asks the InputLog for the user's last input, and returns to the step before it.
-//   - After a change of settings, a [Rerun] plays such a Run with the crash on the new cluster.
+//   - After a change of settings, a [Rerun] plays such a Runner with the crash on the new cluster.
 //
-// All four read one account and play one kind of Run, which is why they agree.
+// All four read one InputLog and play one kind of Runner, which is why they agree.
 //
 // A comparison takes a window of the user's run apart into an origin and inputs. Each side is a run from that
 // origin with some of the inputs: the baseline has none of the faults, and the changed side has all. The sides

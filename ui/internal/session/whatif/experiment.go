@@ -24,9 +24,9 @@ type Fault struct {
 // experiment is a part of the user's run, taken apart into an origin and inputs, so that it can be played again
 // with any subset of the faults.
 type experiment struct {
-	account *InputLog
-	window  window
-	origin  Run // at the start of the window
+	inputLog *InputLog
+	window   window
+	origin   Runner // at the start of the window
 
 	pastConditions    sim.Conditions // within the window
 	currentConditions sim.Conditions // after the window
@@ -48,10 +48,10 @@ type experiment struct {
 
 // newExperiment takes a window of the user's run apart into a start state and inputs, so that it can
 // be played again with fewer faults.
-func newExperiment(a *InputLog, s *sim.Sim, w window) *experiment {
-	x := &experiment{account: a, window: w, currentSettings: s.Settings, currentConditions: s.Conditions()}
+func newExperiment(l *InputLog, s *sim.Sim, w window) *experiment {
+	x := &experiment{inputLog: l, window: w, currentSettings: s.Settings, currentConditions: s.Conditions()}
 	x.subsetRuns = map[faultSet]subsetRun{}
-	x.origin = a.originOf(x.window, s)
+	x.origin = l.originOf(x.window, s)
 	x.collectInputs()
 	x.isReproducible = x.fitPastConditions()
 	return x
@@ -88,7 +88,7 @@ func (x *experiment) collectInputs() {
 	x.inputs = nil
 
 	for _, p := range x.window.points[1:] { // the first point is the origin
-		x.addDelays(x.account.steps[p].userDelays)
+		x.addDelays(x.inputLog.steps[p].userDelays)
 		x.retraceStep(p)
 	}
 
@@ -116,7 +116,7 @@ func (x *experiment) retraceStep(p *timeline.Point) {
 		return
 	}
 
-	if p.Choice.Verb == engine.CallOp && x.account.AuthorOf(p) != User {
+	if p.Choice.Verb == engine.CallOp && x.inputLog.AuthorOf(p) != User {
 		x.addAutomaticCall(p)
 		return
 	}
@@ -170,15 +170,15 @@ func (x *experiment) isAutomatic(key requestKey) bool {
 // so the copy would otherwise play on with other latencies than the real run.
 func (x *experiment) addPendingDelays() {
 	end := x.window.last()
-	x.userSide.LatencyKey = x.account.InstructionsAt(end).LatencyKey
-	x.addDelays(x.account.PendingAt(end).Delays)
+	x.userSide.LatencyKey = x.inputLog.InstructionsAt(end).LatencyKey
+	x.addDelays(x.inputLog.PendingAt(end).Delays)
 }
 
 // addQueuedRequests adds the requests that the user has queued for busy clients to the comparison. No run has made
 // them yet, so they become inputs both for the replays with fewer faults (x.inputs) and for the user's own side.
 func (x *experiment) addQueuedRequests() {
 	end := x.window.last()
-	for i, request := range x.account.queueAt(end, x.account.PendingAt(end).Lines) {
+	for i, request := range x.inputLog.queueAt(end, x.inputLog.PendingAt(end).Lines) {
 		queued := input{at: x.userEndTime, choice: request.Choice, kind: queuedInput, queuePosition: i + 1}
 		x.inputs = append(x.inputs, queued)
 		x.userSide.inputs = append(x.userSide.inputs, queued)
@@ -188,7 +188,7 @@ func (x *experiment) addQueuedRequests() {
 // isInput reports whether a replay has to be given the step from before to p, because its scheduler would not
 // take that step by itself.
 func (x *experiment) isInput(before *sim.Fork, p *timeline.Point) bool {
-	author := x.account.AuthorOf(p)
+	author := x.inputLog.AuthorOf(p)
 	isUnscheduled := !p.Timing.Timed() || delay.IsRelease(p)
 	if author == User || isUnscheduled {
 		return true
@@ -240,7 +240,7 @@ func (x *experiment) addStepInput(in input) {
 		return
 	}
 
-	isByUser := x.account.AuthorOf(p) == User
+	isByUser := x.inputLog.AuthorOf(p) == User
 	if isByUser && isComparedFault(p) {
 		in.kind = faultInput
 		x.addFault(in, Describe(in.userRunBefore.World(), p.Choice))

@@ -18,7 +18,7 @@ import (
 
 // ListFaults returns the faults and assumptions that lead to end, in order and without their repairs. It includes those
 // of a script and of random loss. They have no Name; see Fault.Clause.
-func (a *InputLog) ListFaults(end *timeline.Point) (faults []Fault) {
+func (l *InputLog) ListFaults(end *timeline.Point) (faults []Fault) {
 	addDelays := func(before *timeline.Point, deliveries []engine.Choice) {
 		for _, c := range deliveries {
 			faults = append(faults, Fault{Choice: c, Before: before, IsByUser: true})
@@ -26,21 +26,21 @@ func (a *InputLog) ListFaults(end *timeline.Point) (faults []Fault) {
 	}
 
 	for _, p := range end.Line()[1:] {
-		addDelays(p.Parent, a.steps[p].userDelays)
-		if a.isFaultStep(p) {
-			faults = append(faults, Fault{Choice: p.Choice, Before: p.Parent, IsByUser: a.AuthorOf(p) == User})
+		addDelays(p.Parent, l.steps[p].userDelays)
+		if l.isFaultStep(p) {
+			faults = append(faults, Fault{Choice: p.Choice, Before: p.Parent, IsByUser: l.AuthorOf(p) == User})
 		}
 	}
-	addDelays(end, a.PendingAt(end).Delays)
+	addDelays(end, l.PendingAt(end).Delays)
 	return faults
 }
 
 // isFaultStep reports whether the step to p is a fault or an assumption of the user's, or a fault of a script or the network.
-func (a *InputLog) isFaultStep(p *timeline.Point) bool {
+func (l *InputLog) isFaultStep(p *timeline.Point) bool {
 	switch c := p.Choice; {
 	case isRepair(c):
 		return false
-	case a.AuthorOf(p) == User:
+	case l.AuthorOf(p) == User:
 		return IsFault(c, p.Timing.Timed()) || c.Verb == engine.Assume
 	case c.Verb == engine.DropMsg: // unless a crash or a cut explains it
 		w := p.Parent.State()
@@ -49,8 +49,8 @@ func (a *InputLog) isFaultStep(p *timeline.Point) bool {
 	return recfile.IsEvidentFault(p.Choice, p.Timing.Timed()) || p.Choice.Verb == engine.AdvanceClock
 }
 
-func (a *InputLog) isUsersAssumption(p *timeline.Point) bool {
-	return p.Choice.Verb == engine.Assume && a.AuthorOf(p) == User
+func (l *InputLog) isUsersAssumption(p *timeline.Point) bool {
+	return p.Choice.Verb == engine.Assume && l.AuthorOf(p) == User
 }
 
 // BreaksModel reports whether f is a loss of data or an assumption, which even a correct protocol need not survive.
@@ -98,10 +98,10 @@ func (f Fault) Clause(line []*timeline.Point) (subject, predicate string) {
 }
 
 // IsTyped reports whether the user has made a call like that of a request on the way to end.
-func (a *InputLog) IsTyped(end *timeline.Point, r recap.Request) bool {
+func (l *InputLog) IsTyped(end *timeline.Point, r recap.Request) bool {
 	call := recap.CallOf(r[0])
 	for p := end; p.Parent != nil; p = p.Parent {
-		if p.Choice.Verb == engine.CallOp && recap.IsSameCall(p.Choice, call) && a.AuthorOf(p) == User {
+		if p.Choice.Verb == engine.CallOp && recap.IsSameCall(p.Choice, call) && l.AuthorOf(p) == User {
 			return true
 		}
 	}

@@ -114,8 +114,8 @@ func (s *side) findStoppedHolder() engine.NodeID {
 }
 
 // takeOwnCall takes a call of this side's own automatic client. It stands for that client's next input, if they are equal.
-func (s *side) takeOwnCall(next Run) {
-	s.Run = next
+func (s *side) takeOwnCall(next Runner) {
+	s.Runner = next
 	call := s.Point.Choice
 	s.lastBusyAt = s.Now()
 	s.appendPointToPath()

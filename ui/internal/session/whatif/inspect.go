@@ -9,7 +9,7 @@ import (
 // one a second time.
 
 // Calls returns the requests that each run has been given, without their servers and their retries.
-func (c *Comparison) Calls() (calls [2][]engine.Choice) {
+func (c *ComparedRuns) Calls() (calls [2][]engine.Choice) {
 	for i, s := range [2]*side{c.runs.baseline, c.runs.changed} {
 		for _, request := range s.requests {
 			call, _ := request.choice.SplitVia()
@@ -20,7 +20,7 @@ func (c *Comparison) Calls() (calls [2][]engine.Choice) {
 }
 
 // ChangedRun returns the end of the run with the faults.
-func (c *Comparison) ChangedRun() sim.Fork { return c.runs.changed.Fork }
+func (c *ComparedRuns) ChangedRun() sim.Fork { return c.runs.changed.Fork }
 
 // AttributesLead reports whether the faults that are marked as enough are so for the first finding, and not for a later one.
-func (c *Comparison) AttributesLead() bool { return c.runs.attributed == 0 }
+func (c *ComparedRuns) AttributesLead() bool { return c.runs.attributed == 0 }

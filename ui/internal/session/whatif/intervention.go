@@ -65,8 +65,8 @@ func isRepair(c engine.Choice) bool { return fault.Of(c.Verb).IsRepair() }
 
 // userStepsSinceWhatIfStart returns the steps on a line in which the user has had a part, in order. If what-ifs start on the
 // line, the list begins with the latest start, because a what-if takes all earlier steps as given.
-func (a *InputLog) userStepsSinceWhatIfStart(line []*timeline.Point) (steps []*timeline.Point) {
-	for _, p := range a.userSteps {
+func (l *InputLog) userStepsSinceWhatIfStart(line []*timeline.Point) (steps []*timeline.Point) {
+	for _, p := range l.userSteps {
 		if p.On(line) {
 			steps = append(steps, p)
 		}
@@ -74,7 +74,7 @@ func (a *InputLog) userStepsSinceWhatIfStart(line []*timeline.Point) (steps []*t
 	slices.SortFunc(steps, func(p, q *timeline.Point) int { return p.Step - q.Step })
 
 	for i, p := range slices.Backward(steps) {
-		if a.steps[p].startedWhatIf != nil {
+		if l.steps[p].startedWhatIf != nil {
 			return steps[i:]
 		}
 	}
@@ -82,9 +82,9 @@ func (a *InputLog) userStepsSinceWhatIfStart(line []*timeline.Point) (steps []*t
 }
 
 // LastIntervention returns the user's last fault or request on the way to the cursor, which is the action that undo takes back.
-func (a *InputLog) LastIntervention(t *timeline.Timeline) Intervention {
-	last := a.lastApplied(t)
-	queue := a.Queued(t)
+func (l *InputLog) LastIntervention(t *timeline.Timeline) Intervention {
+	last := l.lastApplied(t)
+	queue := l.Queued(t)
 	if len(queue) == 0 {
 		return last
 	}
@@ -114,31 +114,31 @@ func (i Intervention) followedBy(c engine.Choice) Intervention {
 
 // lastApplied returns the user's last intervention up to the cursor: a fault, a repair, a request that has been
 // sent, or the delay of a message. It returns the zero Intervention if there is none.
-func (a *InputLog) lastApplied(t *timeline.Timeline) Intervention {
+func (l *InputLog) lastApplied(t *timeline.Timeline) Intervention {
 	cursor, next := t.Cursor(), t.Next()
 	upToCursor := t.Line()[:cursor.Step+1]
 
 	// Delaying a message takes no step, so the latest delays lie between the cursor and the next step.
-	atCursor := a.actionsBetween(cursor, next)
+	atCursor := l.actionsBetween(cursor, next)
 	if len(atCursor.Delays) == 0 {
-		return a.lastOnLine(upToCursor)
+		return l.lastOnLine(upToCursor)
 	}
 
 	// The result also counts the earlier faults. But if the delays start a what-if, the earlier
 	// steps are only its setup, and the count starts at zero.
 	var earlier Intervention
 	if atCursor.NewWhatIf == nil {
-		earlier = a.lastOnLine(upToCursor)
+		earlier = l.lastOnLine(upToCursor)
 	}
 	return earlier.followedByDelays(cursor, next, atCursor.Delays)
 }
 
 // lastOnLine returns the user's last intervention on a line of steps, since the start of the what-if. It visits the
 // user's steps in order. Each intervention replaces the previous one, but carries over the running count of faults.
-func (a *InputLog) lastOnLine(line []*timeline.Point) (last Intervention) {
-	for _, p := range a.userStepsSinceWhatIfStart(line) {
+func (l *InputLog) lastOnLine(line []*timeline.Point) (last Intervention) {
+	for _, p := range l.userStepsSinceWhatIfStart(line) {
 		// The user has delayed messages just before the step, or has taken the step, or both.
-		record := a.steps[p]
+		record := l.steps[p]
 		last = last.followedByDelays(p.Parent, p, record.userDelays)
 		if record.author == User {
 			last = last.afterStep(p)

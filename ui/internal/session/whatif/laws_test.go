@@ -228,7 +228,7 @@ type realRuns func(variation uint64) *timeline.Point
 type inquiry struct {
 	*trial
 	t             *testing.T
-	comparison    *whatif.Comparison
+	comparison    *whatif.ComparedRuns
 	rows          []whatif.LedgerRow
 	without, with *timeline.Point
 	faultless     realRuns
@@ -236,7 +236,7 @@ type inquiry struct {
 }
 
 // judge returns the laws that the comparison of a trial breaks, and its notes, each with the evidence.
-func judge(t *testing.T, tr *trial, c *whatif.Comparison) map[string]string {
+func judge(t *testing.T, tr *trial, c *whatif.ComparedRuns) map[string]string {
 	q := &inquiry{trial: tr, t: t, comparison: c, rows: c.LedgerAt(len(c.Steps) - 1).Rows, findings: map[string]string{}}
 	q.without, q.with = ends(c)
 	q.faultless = q.repeatWith(func(int) bool { return false })

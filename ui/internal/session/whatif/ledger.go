@@ -104,7 +104,7 @@ func countOtherRequests(others []requestResults) string {
 }
 
 // LedgerAt returns the ledger as of c.Steps[step]. It has the same rows at every step.
-func (c *Comparison) LedgerAt(step int) Ledger {
+func (c *ComparedRuns) LedgerAt(step int) Ledger {
 	isLastStep := step == len(c.Steps)-1
 	sys := c.runs.changed.World().System()
 	var ledger Ledger
@@ -138,7 +138,7 @@ func (c *Comparison) LedgerAt(step int) Ledger {
 }
 
 // ListLevels returns the consistency levels that the compared requests name, each once.
-func (c *Comparison) ListLevels() (levels []string) {
+func (c *ComparedRuns) ListLevels() (levels []string) {
 	for _, request := range c.runs.requests {
 		call := request.call
 		level := outlook.FindLevel(c.runs.changed.World().System(), call.From, call.Kind, call.Args())
@@ -150,7 +150,7 @@ func (c *Comparison) ListLevels() (levels []string) {
 }
 
 // OpIDs returns the operations of all compared requests in run 0 or 1.
-func (c *Comparison) OpIDs(run int) (ids []string) {
+func (c *ComparedRuns) OpIDs(run int) (ids []string) {
 	for _, request := range c.runs.requests {
 		if op := [2]ending{request.baseline, request.changed}[run].op; op != nil {
 			ids = append(ids, op.ID)
@@ -193,7 +193,7 @@ func (e ending) describe(namesValue bool) LedgerCell {
 }
 
 // EndsWithScript reports whether both runs stop where their script does, although a request in the ledger is still open.
-func (c *Comparison) EndsWithScript() bool {
+func (c *ComparedRuns) EndsWithScript() bool {
 	isOpen := func(r requestResults) bool { return !r.isFinished() }
 	changed := c.runs.changed
 	return changed.script != nil && changed.stepsLeft() == 0 && !c.runs.horizon.goesBeyondScript && slices.ContainsFunc(c.listed, isOpen)

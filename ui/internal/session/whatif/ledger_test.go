@@ -24,7 +24,7 @@ import (
 )
 
 // forEachExperiment calls check for seeded runs with automatic clients and one to three faults.
-func forEachExperiment(t *testing.T, check func(t *testing.T, c *whatif.Comparison)) {
+func forEachExperiment(t *testing.T, check func(t *testing.T, c *whatif.ComparedRuns)) {
 	for i, config := range []string{"paxos", "quorum", "quorum r=1 w=1 nodes=5", "raft", "multi-paxos", "quorum r=1 w=1"} {
 		for seed := range cmp.Or(*seeds, testenv.Pick[uint64](1, 20)) {
 			t.Run(fmt.Sprint(config, " ", seed), func(t *testing.T) {
@@ -83,7 +83,7 @@ func disturbRequest(s *session.Session, random *rand.Rand) {
 }
 
 // drawPage returns what the screen shows of a comparison below its headline.
-func drawPage(c *whatif.Comparison, w, h int) string {
+func drawPage(c *whatif.ComparedRuns, w, h int) string {
 	on := canvas.New(w, h, canvas.Light(), false)
 	cells.Draw(on, history.OfComparison(c, len(c.Steps)-1, "", "").Place(cells.Ruler, w, h), nil)
 	return on.String()
@@ -92,7 +92,7 @@ func drawPage(c *whatif.Comparison, w, h int) string {
 // smallPageRows is the height of the page at 80x24, below a headline of two rows.
 const smallPageRows = 19
 
-func wantSameRequests(t *testing.T, c *whatif.Comparison) {
+func wantSameRequests(t *testing.T, c *whatif.ComparedRuns) {
 	t.Helper()
 	if calls := c.Calls(); !slices.Equal(calls[0], calls[1]) {
 		t.Errorf("got the requests %q without the faults, and %q with them",
@@ -102,7 +102,7 @@ func wantSameRequests(t *testing.T, c *whatif.Comparison) {
 
 func TestSeededExperiments(t *testing.T) {
 	lost := 0
-	forEachExperiment(t, func(t *testing.T, c *whatif.Comparison) {
+	forEachExperiment(t, func(t *testing.T, c *whatif.ComparedRuns) {
 		page := drawPage(c, 80, smallPageRows)
 		t.Log("\n", c.Headline, "\n"+strings.TrimRight(page, " \n"))
 
@@ -121,7 +121,7 @@ func TestSeededExperiments(t *testing.T) {
 }
 
 // wantCitedOnPage checks that the page has the headline's request and faults, and that its picture has the value.
-func wantCitedOnPage(t *testing.T, c *whatif.Comparison, page string) {
+func wantCitedOnPage(t *testing.T, c *whatif.ComparedRuns, page string) {
 	t.Helper()
 	ledger, picture, _ := strings.Cut(page, "\n "+c.Titles[1]+" ")
 	want := regexp.MustCompile(`\w+'s \w+\(.*?\)`).FindAllString(regexp.MustCompile(`\d+(st|nd|rd|th) `).ReplaceAllString(c.Headline, ""), -1)
@@ -150,12 +150,12 @@ func wantCitedOnPage(t *testing.T, c *whatif.Comparison, page string) {
 }
 
 // readPage returns the text of a comparison's page, with its headline.
-func readPage(c *whatif.Comparison) string {
+func readPage(c *whatif.ComparedRuns) string {
 	return c.Headline + " " + strings.Join(history.OfComparison(c, len(c.Steps)-1, "", "").LedgerSentences(), " ")
 }
 
 // wantReasonForHeadline checks that each kind of reason appears only under a headline that it explains.
-func wantReasonForHeadline(t *testing.T, c *whatif.Comparison) {
+func wantReasonForHeadline(t *testing.T, c *whatif.ComparedRuns) {
 	t.Helper()
 	const sameAnswers = "did not change|changed no answer|affected no request|made no request fail"
 	for reason, headline := range map[string]string{
@@ -174,7 +174,7 @@ func wantReasonForHeadline(t *testing.T, c *whatif.Comparison) {
 
 // wantFatesOfState checks that a stale read has a row for a write that it has missed, and that a finding names
 // a learner exactly if the idle cluster has left it without the chosen value.
-func wantFatesOfState(t *testing.T, c *whatif.Comparison) {
+func wantFatesOfState(t *testing.T, c *whatif.ComparedRuns) {
 	t.Helper()
 	isMissed := func(row whatif.LedgerRow) bool { return row.Cells[0].Write.WasMissed || row.Cells[1].Write.WasMissed }
 	if strings.Contains(c.Headline, "stale") && !slices.ContainsFunc(c.LedgerAt(len(c.Steps)-1).Rows, isMissed) {
@@ -229,7 +229,7 @@ func TestPageSaysWhatTheFaultDid(t *testing.T) {
 
 // wantLostStaysLost repairs all faults, plays on, and checks that no value which the ledger calls lost is decided.
 // It returns the number of those values. Automatic clients write each value once.
-func wantLostStaysLost(t *testing.T, c *whatif.Comparison) (lost int) {
+func wantLostStaysLost(t *testing.T, c *whatif.ComparedRuns) (lost int) {
 	t.Helper()
 	for _, row := range c.LedgerAt(len(c.Steps) - 1).Rows {
 		write := row.Cells[1].Write
@@ -267,7 +267,7 @@ func isDecided(w *engine.World, value string) bool {
 }
 
 // wantNoFoldBesideEmptyRows checks that a page which hides columns for lack of width has no room for more rows.
-func wantNoFoldBesideEmptyRows(t *testing.T, c *whatif.Comparison, w, h int) {
+func wantNoFoldBesideEmptyRows(t *testing.T, c *whatif.ComparedRuns, w, h int) {
 	t.Helper()
 	const bandRows = 12 // a table of five nodes, with its headings, a legend and a blank line
 	page := drawPage(c, w, h)

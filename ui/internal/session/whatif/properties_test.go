@@ -130,7 +130,7 @@ func wantSameRun(t *testing.T, what string, got, want *timeline.Point) {
 	}
 }
 
-func ends(c *whatif.Comparison) (without, with *timeline.Point) {
+func ends(c *whatif.ComparedRuns) (without, with *timeline.Point) {
 	last := c.Steps[len(c.Steps)-1]
 	return last[0], last[1]
 }

@@ -16,26 +16,26 @@ type Request struct {
 
 // Queued returns the requests that wait at the cursor, oldest first. The queue belongs to a point, so rewinding and
 // undoing restore it.
-func (a *InputLog) Queued(t *timeline.Timeline) []Request {
-	return a.queueAt(t.Cursor(), a.actionsBetween(t.Cursor(), t.Next()).Lines)
+func (l *InputLog) Queued(t *timeline.Timeline) []Request {
+	return l.queueAt(t.Cursor(), l.actionsBetween(t.Cursor(), t.Next()).Lines)
 }
 
 // QueuedBefore returns the requests that waited when the step to p was taken.
-func (a *InputLog) QueuedBefore(p *timeline.Point) []Request {
-	return a.steps[p].queueBefore
+func (l *InputLog) QueuedBefore(p *timeline.Point) []Request {
+	return l.steps[p].queueBefore
 }
 
 // QueuedAfter returns the requests that still waited after the step to p.
-func (a *InputLog) QueuedAfter(p *timeline.Point) []Request { return a.steps[p].queue }
+func (l *InputLog) QueuedAfter(p *timeline.Point) []Request { return l.steps[p].queue }
 
 // HasStaleQueue reports whether the step to p was taken with other requests waiting than the step before it leaves now.
-func (a *InputLog) HasStaleQueue(p *timeline.Point) bool {
-	return !slices.Equal(a.QueuedBefore(p), a.queueAt(p.Parent, a.steps[p].inputs))
+func (l *InputLog) HasStaleQueue(p *timeline.Point) bool {
+	return !slices.Equal(l.QueuedBefore(p), l.queueAt(p.Parent, l.steps[p].inputs))
 }
 
 // queueAt returns the requests that wait at p after the given inputs there.
-func (a *InputLog) queueAt(p *timeline.Point, inputs []script.Entry) []Request {
-	queue := a.steps[p].queue
+func (l *InputLog) queueAt(p *timeline.Point, inputs []script.Entry) []Request {
+	queue := l.steps[p].queue
 	for _, e := range inputs {
 		switch {
 		case e.Kind != script.Queue:

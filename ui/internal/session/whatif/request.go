@@ -29,7 +29,7 @@ type requestKey struct {
 
 // trackRequest lists a request, so that its result can be compared with another run's. isMade is true if the last
 // step has made the request, and false if the request was impossible.
-func (r *Run) trackRequest(key requestKey, call engine.Choice, isMade bool) {
+func (r *Runner) trackRequest(key requestKey, call engine.Choice, isMade bool) {
 	request := trackedRequest{key: key, choice: call, step: r.Point.Step}
 	if isMade {
 		request.opID = recap.CalledOpID(r.World(), call.From)
@@ -38,7 +38,7 @@ func (r *Run) trackRequest(key requestKey, call engine.Choice, isMade bool) {
 }
 
 // trackRetry records that the last step has made another attempt at the request with the given key.
-func (r *Run) trackRetry(key requestKey) {
+func (r *Runner) trackRetry(key requestKey) {
 	r.requests = slices.Clone(r.requests) // copies of the run share the slice
 	for i := range r.requests {
 		if request := &r.requests[i]; request.key == key {
@@ -50,7 +50,7 @@ func (r *Run) trackRetry(key requestKey) {
 
 // findRetried returns the request that an automatic client's call continues. Only an immediate retry does so:
 // if any other request lies in between, the failure is a result of its own.
-func (r *Run) findRetried(call engine.Choice) (key requestKey, isRetry bool) {
+func (r *Runner) findRetried(call engine.Choice) (key requestKey, isRetry bool) {
 	if len(r.requests) == 0 {
 		return requestKey{}, false
 	}
@@ -61,14 +61,14 @@ func (r *Run) findRetried(call engine.Choice) (key requestKey, isRetry bool) {
 
 // isRepetition reports whether a call repeats any request that has not succeeded and has attempts left. A comparison
 // must not hold such a call back: the client might move on meanwhile, and the request would seem to have failed for good.
-func (r *Run) isRepetition(call engine.Choice) bool {
+func (r *Runner) isRepetition(call engine.Choice) bool {
 	return slices.ContainsFunc(recap.ListUnsettled(r.World()), func(request recap.Request) bool {
 		return len(request) < maxAttempts && recap.IsSameCall(recap.CallOf(request[0]), call)
 	})
 }
 
 // canRetry reports whether the latest request has been refused, and has attempts left.
-func (r *Run) canRetry() bool {
+func (r *Runner) canRetry() bool {
 	if len(r.requests) == 0 {
 		return false
 	}
@@ -78,7 +78,7 @@ func (r *Run) canRetry() bool {
 
 // countRequests returns how far the run has got towards the requests of a horizon. A client may retry for ever,
 // so many attempts count as several requests.
-func (r *Run) countRequests() (n int) {
+func (r *Runner) countRequests() (n int) {
 	for _, request := range r.requests {
 		n += 1 + request.retries/maxAttempts
 	}
@@ -86,7 +86,7 @@ func (r *Run) countRequests() (n int) {
 }
 
 // hasFailed reports whether the last attempt at a request has been refused.
-func (r *Run) hasFailed(key requestKey) bool {
+func (r *Runner) hasFailed(key requestKey) bool {
 	request, _ := r.findRequest(key)
 	op := findOp(r.World(), request.opID)
 	return op != nil && op.Outcome == engine.Failed
@@ -106,7 +106,7 @@ func requestOf(op *engine.Op) trackedRequest {
 }
 
 // findRequest returns the run's request with the given key.
-func (r *Run) findRequest(key requestKey) (request trackedRequest, found bool) {
+func (r *Runner) findRequest(key requestKey) (request trackedRequest, found bool) {
 	i := slices.IndexFunc(r.requests, func(other trackedRequest) bool { return other.key == key })
 	if i < 0 {
 		return trackedRequest{}, false

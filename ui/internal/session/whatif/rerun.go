@@ -33,8 +33,8 @@ type Step struct {
 }
 
 // NewRerun returns a rerun of the steps after a line's first point, on the cluster at start. s is the line's scheduler.
-func (a *InputLog) NewRerun(s *sim.Sim, line []*timeline.Point, start sim.Fork) *Rerun {
-	x := &experiment{account: a, window: window{points: line}}
+func (l *InputLog) NewRerun(s *sim.Sim, line []*timeline.Point, start sim.Fork) *Rerun {
+	x := &experiment{inputLog: l, window: window{points: line}}
 	x.origin = newScriptedRun(s.Fork(line[0]), x.window.steps())
 	x.userSide = x.newSide(x.origin)
 	return &Rerun{experiment: x, side: x.newSide(x.origin.onCluster(start)), last: start.Point}
@@ -44,13 +44,13 @@ func (a *InputLog) NewRerun(s *sim.Sim, line []*timeline.Point, start sim.Fork) 
 // one. stepsAfter[n] is the number of its steps that correspond to the first n steps of the line's script.
 func (r *Rerun) FollowWhatIf(translated script.Entry, stepsAfter []int) {
 	x := r.experiment
-	whatIfs := recfile.OfKind(x.account.actionsAtStart(x.window).Lines, script.WhatIf)
+	whatIfs := recfile.OfKind(x.inputLog.actionsAtStart(x.window).Lines, script.WhatIf)
 	if len(whatIfs) == 0 {
 		return
 	}
 
-	x.userSide.Run = *newWhatIf(x.userSide.Fork, whatIfs[0])
-	r.side.Run = *newWhatIf(r.side.Fork, translated)
+	x.userSide.Runner = *newWhatIf(x.userSide.Fork, whatIfs[0])
+	r.side.Runner = *newWhatIf(r.side.Fork, translated)
 	r.stepsAfter = stepsAfter
 }
 
@@ -68,7 +68,7 @@ func (r *Rerun) Delay(line script.Entry, at *timeline.Point) (delivery engine.Ch
 func (r *Rerun) Repeat(p *timeline.Point) []Step {
 	r.side.LatencyKey = cmp.Or(r.side.LatencyKey, p.Timing.Keyed)
 
-	if r.stepsAfter != nil && r.experiment.account.steps[p].whatIfAfter.isScriptActive() {
+	if r.stepsAfter != nil && r.experiment.inputLog.steps[p].whatIfAfter.isScriptActive() {
 		return r.repeatInWhatIf(p)
 	}
 	if r.stepsAfter != nil {
@@ -81,7 +81,7 @@ func (r *Rerun) Repeat(p *timeline.Point) []Step {
 func (r *Rerun) repeatInWhatIf(p *timeline.Point) (steps []Step) {
 	x, s := r.experiment, r.side
 	x.inputs = nil
-	x.userSide.delayAll(x.account.steps[p].userDelays)
+	x.userSide.delayAll(x.inputLog.steps[p].userDelays)
 	x.retraceStep(p)
 
 	until := x.userSide.logicalTime
@@ -92,7 +92,7 @@ func (r *Rerun) repeatInWhatIf(p *timeline.Point) (steps []Step) {
 	}
 
 	// The end of one what-if corresponds to the end of the other, which may need longer to finish its requests.
-	if _, goesOn := x.account.PeekNextStep(p); !goesOn && x.account.IsByWhatIf(p) {
+	if _, goesOn := x.inputLog.PeekNextStep(p); !goesOn && x.inputLog.IsByWhatIf(p) {
 		until.scriptSteps = math.MaxInt
 	}
 
@@ -103,11 +103,11 @@ func (r *Rerun) repeatInWhatIf(p *timeline.Point) (steps []Step) {
 		switch {
 		case s.playInputDueBefore(&next):
 			r.count(s.Point != r.last)
-			steps = r.appendNewSteps(steps, x.account.AuthorOf(p))
+			steps = r.appendNewSteps(steps, x.inputLog.AuthorOf(p))
 		case len(s.inputs) == 0 && next.comesAfter(until):
 			return steps
 		default:
-			s.Run = next.after
+			s.Runner = next.after
 			steps = r.appendNewSteps(steps, Script)
 		}
 	}
@@ -119,14 +119,14 @@ func (r *Rerun) leaveWhatIf(at *timeline.Point) {
 	rest := window{points: x.window.points[at.Step-x.window.first().Step:]}
 	original := newScriptedRun(x.userSide.Fork, rest.steps())
 
-	r.side.Run = original.onCluster(r.side.Fork)
+	r.side.Runner = original.onCluster(r.side.Fork)
 	r.side.Lag = r.side.Now() - original.Now()
 	r.stepsAfter = nil
 }
 
 // repeatAsScript takes or skips the side's next scripted step, which is the line's step to p.
 func (r *Rerun) repeatAsScript(p *timeline.Point) (steps []Step) {
-	s, author := r.side, r.experiment.account.AuthorOf(p)
+	s, author := r.side, r.experiment.inputLog.AuthorOf(p)
 	index := s.logicalTime.scriptSteps
 	next, exists := s.script.step(index)
 

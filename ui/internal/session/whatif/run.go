@@ -24,8 +24,8 @@ const (
 	settleLatencies = 3
 )
 
-// Run is a position in a run, together with the script that it follows, if any. A copy is independent of the original.
-type Run struct {
+// Runner is a position in a run, together with the script that it follows, if any. A copy is independent of the original.
+type Runner struct {
 	sim.Replay
 	script      *scriptRun // nil if the scheduler chooses all steps
 	phase       phase
@@ -72,17 +72,17 @@ func (t logicalTime) isAfter(other logicalTime) bool {
 }
 
 // newUnscriptedRun returns a run that starts at from, and in which the scheduler chooses every step.
-func newUnscriptedRun(from sim.Fork) Run {
-	return Run{Replay: sim.Replay{Fork: from}, timeOrigin: from.Now(), lastBusyAt: from.Now()}
+func newUnscriptedRun(from sim.Fork) Runner {
+	return Runner{Replay: sim.Replay{Fork: from}, timeOrigin: from.Now(), lastBusyAt: from.Now()}
 }
 
 // isScriptActive reports whether the run is still following a script or finishing its requests. r may be nil.
-func (r *Run) isScriptActive() bool { return r != nil && r.phase != unscripted }
+func (r *Runner) isScriptActive() bool { return r != nil && r.phase != unscripted }
 
 // stepAlongScript takes the next step of a what-if, and reports whether there was one.
 // The run first follows the script to its end. If the outcome then differs from the
 // script's, the run also finishes its open requests, since their results may only be late.
-func (r *Run) stepAlongScript() bool {
+func (r *Runner) stepAlongScript() bool {
 	if r.phase == followingScript {
 		if r.followScript() {
 			r.tickLogicalTime()
@@ -101,7 +101,7 @@ func (r *Run) stepAlongScript() bool {
 
 // beginFinishingRequests enters the phase after the script's last step, and records whether the user's faults
 // have changed the script's outcome.
-func (r *Run) beginFinishingRequests() {
+func (r *Runner) beginFinishingRequests() {
 	// A fault after the script's last step has had no time to show, so it is assumed to make a difference.
 	hadNoStepsToFollow := r.logicalTime.scriptSteps == 0
 	r.endsUnlikeScript = hadNoStepsToFollow || r.awaitsTakeover() || r.lacksMilestone() || !r.hasOutcomeOfScript()
@@ -113,7 +113,7 @@ func (r *Run) beginFinishingRequests() {
 // stepToFinishRequests lets the scheduler take a step after the end of the script, and reports whether it did.
 // It takes none once the requests have ended, a lost leader is replaced, and the last messages have arrived. That may
 // never happen, so each call also uses up one of a limited number of steps.
-func (r *Run) stepToFinishRequests() bool {
+func (r *Runner) stepToFinishRequests() bool {
 	if !r.hasWaitStepsLeft() {
 		return false
 	}
@@ -133,7 +133,7 @@ func (r *Run) stepToFinishRequests() bool {
 
 // isHastyRetry reports whether c is the timeout of a proposer without a rival, while messages are still on their way. An
 // untimed script may have a retry interval that is shorter than a simulated ballot, so the proposer would preempt itself for ever.
-func (r *Run) isHastyRetry(c engine.Choice) bool {
+func (r *Runner) isHastyRetry(c engine.Choice) bool {
 	w := r.World()
 	isRetry := c.Verb == engine.FireTimer && recap.IsProposal(w.System(), c.From)
 	if !isRetry || r.undisturbedState().Point.Timing.Timed() || r.IsNetworkIdle() {
@@ -146,7 +146,7 @@ func (r *Run) isHastyRetry(c engine.Choice) bool {
 
 // awaitsLastMessages reports whether the run should wait for messages after its requests have ended. A what-if does so
 // only if one will establish a fact, so that it ends on a result, and not on a lost message or a heartbeat.
-func (r *Run) awaitsLastMessages() bool {
+func (r *Runner) awaitsLastMessages() bool {
 	for trial := *r; trial.areLastMessagesArriving() && trial.Step(); {
 		if !r.isDisturbed || trial.World().Facts().Len() > r.World().Facts().Len() {
 			return true
@@ -156,14 +156,14 @@ func (r *Run) awaitsLastMessages() bool {
 }
 
 // awaitsTakeover reports whether the user has cost the run the leader that its script ends with, and another can be elected.
-func (r *Run) awaitsTakeover() bool {
+func (r *Runner) awaitsTakeover() bool {
 	isLeaderless := func(w *engine.World) bool { return lacksLeader(w) || outlook.Of(w).IsLeaderStuck }
 	return r.isDisturbed && isLeaderless(r.World()) && !isLeaderless(r.undisturbedState().World()) && !recap.HasObstacle(r.World())
 }
 
 // lacksMilestone reports whether the user has kept a running node from something that it reaches in the script, such
 // as learning the value. A script that decides nothing, such as a livelock, has no result to play on to.
-func (r *Run) lacksMilestone() bool {
+func (r *Runner) lacksMilestone() bool {
 	count := func(w *engine.World, kind string) (n int) {
 		for f := range w.Facts().Of(kind) {
 			if f.Node == "" || r.World().Up(f.Node) {
@@ -182,7 +182,7 @@ func (r *Run) lacksMilestone() bool {
 }
 
 // stepScheduler takes and records the scheduler's next step that is not excluded, and reports whether there was one.
-func (r *Run) stepScheduler(isExcluded func(engine.Choice) bool) bool {
+func (r *Runner) stepScheduler(isExcluded func(engine.Choice) bool) bool {
 	if !r.StepExcept(isExcluded) {
 		return false
 	}
@@ -192,7 +192,7 @@ func (r *Run) stepScheduler(isExcluded func(engine.Choice) bool) bool {
 }
 
 // wouldStepTo reports whether the script's next step leads to p. It does not change the run.
-func (r *Run) wouldStepTo(p *timeline.Point) bool {
+func (r *Runner) wouldStepTo(p *timeline.Point) bool {
 	trial := *r
 	return trial.moveIfScripted(p)
 }
@@ -202,7 +202,7 @@ func (r *Run) wouldStepTo(p *timeline.Point) bool {
 //
 // Even a run that does not move is changed in two ways. It switches to p's table of random latencies, since steps
 // from different tables are never equal. And if the script has no possible step left, it is marked as over.
-func (r *Run) moveIfScripted(p *timeline.Point) bool {
+func (r *Runner) moveIfScripted(p *timeline.Point) bool {
 	r.LatencyKey = p.Timing.Keyed
 
 	afterStep, hasStep := r.previewOrEndScript()
@@ -223,7 +223,7 @@ func (r *Run) moveIfScripted(p *timeline.Point) bool {
 
 // previewOrEndScript returns a copy of the run that has taken the script's next possible step, and leaves r unchanged.
 // If no such step is left, it returns false, and marks the script as over in r.
-func (r *Run) previewOrEndScript() (afterStep Run, hasStep bool) {
+func (r *Runner) previewOrEndScript() (afterStep Runner, hasStep bool) {
 	trial := *r
 	hasStep = trial.stepAlongScript()
 	if !hasStep {
@@ -235,7 +235,7 @@ func (r *Run) previewOrEndScript() (afterStep Run, hasStep bool) {
 func isSameStep(a, b *timeline.Point) bool { return a.Choice == b.Choice && a.Timing == b.Timing }
 
 // moveByInput moves the run to its successor p, and records that step as an input of the user.
-func (r *Run) moveByInput(p *timeline.Point) {
+func (r *Runner) moveByInput(p *timeline.Point) {
 	r.MoveTo(p)
 	r.recordInput(p.Choice)
 	if p.Choice.Verb == engine.CallOp {
@@ -244,14 +244,14 @@ func (r *Run) moveByInput(p *timeline.Point) {
 }
 
 // moveByScheduler moves the run to its successor p, and records that step as the scheduler's.
-func (r *Run) moveByScheduler(p *timeline.Point) {
+func (r *Runner) moveByScheduler(p *timeline.Point) {
 	r.MoveTo(p)
 	r.tickLogicalTime()
 	r.lastBusyAt = r.Now()
 }
 
 // delayAll adds the messages of the given deliveries to the run's delayed messages.
-func (r *Run) delayAll(deliveries []engine.Choice) {
+func (r *Runner) delayAll(deliveries []engine.Choice) {
 	for _, c := range deliveries {
 		r.Delayed = r.Delayed.With(c)
 		r.isDisturbed = true
@@ -260,7 +260,7 @@ func (r *Run) delayAll(deliveries []engine.Choice) {
 
 // syncLogicalTime updates the run's logical time from the simulated clock. Logical time lines up compared runs.
 // It reads like "1.5 s after the script's step 7, and the second step at that instant".
-func (r *Run) syncLogicalTime() {
+func (r *Runner) syncLogicalTime() {
 	// timeOrigin is the clock's reading at the latest scripted step, or at the start if there is none.
 	// An untimed step resets the clock to zero, so the origin has to follow.
 	if !r.Point.Timing.Timed() {
@@ -276,14 +276,14 @@ func (r *Run) syncLogicalTime() {
 
 // tickLogicalTime advances the logical time after a step of the script or the scheduler. The user's steps are
 // not counted, so that runs with and without them stay lined up.
-func (r *Run) tickLogicalTime() {
+func (r *Runner) tickLogicalTime() {
 	r.syncLogicalTime()
 	r.logicalTime.stepsAtInstant++
 }
 
 // recordInput must be called after each step of the user. It gives the open requests more time to finish, and
 // tracks the user's crashes, which the script must not undo.
-func (r *Run) recordInput(c engine.Choice) {
+func (r *Runner) recordInput(c engine.Choice) {
 	r.syncLogicalTime()
 	r.lastBusyAt = r.Now()
 	r.stepsWaited = 0
@@ -298,19 +298,19 @@ func (r *Run) recordInput(c engine.Choice) {
 	}
 }
 
-func (r *Run) forgetCrash(host engine.NodeID) {
+func (r *Runner) forgetCrash(host engine.NodeID) {
 	r.crashesByUser = slices.DeleteFunc(slices.Clone(r.crashesByUser), func(crash engine.Choice) bool { return crash.From == host })
 }
 
 // hasWaitStepsLeft reports whether the run has steps left in which to wait for a request. A blocked cluster gets
 // fewer, since it would only retry in vain.
-func (r *Run) hasWaitStepsLeft() bool {
+func (r *Runner) hasWaitStepsLeft() bool {
 	return r.stepsWaited < maxBlockedSteps || (r.stepsWaited < maxWaitSteps && !recap.HasObstacle(r.World()))
 }
 
 // lagsBehind reports whether a client is still working on a request in this run, but is idle in the other run.
 // One that has crashed there has not finished anything that a later request could wait for.
-func (r *Run) lagsBehind(other *sim.Fork) bool {
+func (r *Runner) lagsBehind(other *sim.Fork) bool {
 	return slices.ContainsFunc(r.World().History().AllPending(), func(op *engine.Op) bool {
 		isIdleInOther := other.World().History().Pending(op.Client) == nil
 		return isIdleInOther && r.canProgress(op) && !hasCrashedSinceCall(other.Point, op.Client)
@@ -330,7 +330,7 @@ func hasCrashedSinceCall(p *timeline.Point, client engine.NodeID) bool {
 
 // hasOpenRequests reports whether some request will end if the run goes on. One that waits in line ends only after
 // another request.
-func (r *Run) hasOpenRequests() bool {
+func (r *Runner) hasOpenRequests() bool {
 	return slices.ContainsFunc(r.World().History().AllPending(), func(op *engine.Op) bool {
 		return r.canProgress(op) && !waitsInLine(r.World(), op)
 	})
@@ -338,11 +338,11 @@ func (r *Run) hasOpenRequests() bool {
 
 // canProgress reports whether a pending request is worth waiting for. A blocked request is given up only once
 // no message is moving.
-func (r *Run) canProgress(op *engine.Op) bool {
+func (r *Runner) canProgress(op *engine.Op) bool {
 	return !r.IsNetworkIdle() || !isRequestBlocked(r.World(), op)
 }
 
 // areLastMessagesArriving reports whether messages are still on their way shortly after the last request has ended.
-func (r *Run) areLastMessagesArriving() bool {
+func (r *Runner) areLastMessagesArriving() bool {
 	return !r.IsNetworkIdle() && r.Now() < r.lastBusyAt+settleLatencies*r.Latency
 }

@@ -101,7 +101,7 @@ func usesSameMessage(c, other engine.Choice) bool {
 }
 
 // newWhatIf returns a run that starts at from and follows the steps of a what-if's entry.
-func newWhatIf(from sim.Fork, whatIf script.Entry) *Run {
+func newWhatIf(from sim.Fork, whatIf script.Entry) *Runner {
 	r := newScriptedRun(from, nil)
 	r.script.whatIf = whatIf
 	for i, e := range whatIf.Rest {
@@ -114,7 +114,7 @@ func newWhatIf(from sim.Fork, whatIf script.Entry) *Run {
 }
 
 // restOfScript returns the entry of a what-if that begins where the run is.
-func (r *Run) restOfScript() script.Entry {
+func (r *Runner) restOfScript() script.Entry {
 	whatIf := r.script.whatIf
 	if done := r.logicalTime.scriptSteps; done > 0 {
 		whatIf.Rest = whatIf.Rest[r.script.lines[done-1]+1:]
@@ -145,7 +145,7 @@ func ReplayOnCluster(start, from sim.Fork, steps []script.Entry) (visits []Visit
 }
 
 // newScriptedRun returns a run that starts at from and follows the given steps as its script.
-func newScriptedRun(from sim.Fork, steps []sim.Event) Run {
+func newScriptedRun(from sim.Fork, steps []sim.Event) Runner {
 	r := newUnscriptedRun(from)
 	r.SetConditions(sim.Conditions{}) // no automatic clients or random losses: the script has its own
 	r.script = &scriptRun{steps: steps, states: []*sim.Fork{&from}}
@@ -154,7 +154,7 @@ func newScriptedRun(from sim.Fork, steps []sim.Event) Run {
 }
 
 // onCluster returns a copy of an unplayed run that follows the same script on another cluster, beginning at start.
-func (r *Run) onCluster(start sim.Fork) Run {
+func (r *Runner) onCluster(start sim.Fork) Runner {
 	moved := *r
 	moved.Fork = start
 	moved.SetConditions(sim.Conditions{}) // no automatic clients or random losses: the script has its own
@@ -162,14 +162,14 @@ func (r *Run) onCluster(start sim.Fork) Run {
 }
 
 // stepsLeft returns the number of steps of its script that a run has yet to take or skip.
-func (r *Run) stepsLeft() int { return len(r.script.steps) - r.logicalTime.scriptSteps }
+func (r *Runner) stepsLeft() int { return len(r.script.steps) - r.logicalTime.scriptSteps }
 
 // undisturbedState returns the state that the script reaches without the user's faults, when it has got as far as this run.
-func (r *Run) undisturbedState() *sim.Fork { return r.script.stateAfter(r.logicalTime.scriptSteps) }
+func (r *Runner) undisturbedState() *sim.Fork { return r.script.stateAfter(r.logicalTime.scriptSteps) }
 
 // followScript takes one step along the script, and reports whether there was one. The user's faults may require
 // an extra step first, such as a retry. They may also have made scripted steps impossible, and those are skipped.
-func (r *Run) followScript() (hasMoved bool) {
+func (r *Runner) followScript() (hasMoved bool) {
 	hasMoved = r.restartWipedHost()
 	for !hasMoved { // each further round follows a skipped step
 		next, hasNext := r.script.step(r.logicalTime.scriptSteps)
@@ -185,7 +185,7 @@ func (r *Run) followScript() (hasMoved bool) {
 
 // restartWipedHost restarts a host that has lost data in the user's crash, and reports whether it did. While the host
 // is down, the run shows only the effect of the crash, and not that of the loss.
-func (r *Run) restartWipedHost() bool {
+func (r *Runner) restartWipedHost() bool {
 	i := slices.IndexFunc(r.crashesByUser, losesData)
 	if i < 0 {
 		return false
@@ -204,7 +204,7 @@ func losesData(c engine.Choice) bool { return c.Verb == engine.CrashHost && c.Ki
 
 // waitBefore makes a request or a fault of the script wait for all requests that the undisturbed script had finished
 // before it. It takes one step towards that, and reports whether it did.
-func (r *Run) waitBefore(next scriptStep) bool {
+func (r *Runner) waitBefore(next scriptStep) bool {
 	if !next.isRequestOrFault {
 		return false
 	}
@@ -220,7 +220,7 @@ func (r *Run) waitBefore(next scriptStep) bool {
 
 // isReservedForScript reports whether c would take the only copy of a message that the script needs later. If there
 // are several copies, as after a retransmission, one is free to take.
-func (r *Run) isReservedForScript(c engine.Choice) bool {
+func (r *Runner) isReservedForScript(c engine.Choice) bool {
 	if !r.script.savesForLater(r.logicalTime.scriptSteps, c) {
 		return false
 	}
@@ -236,7 +236,7 @@ const maxStepsAtInstant = 12
 
 // takeExtraStepBefore takes a step that the script lacks and that is due before the script's next step, such as
 // the delivery of a refusal that the user's fault has caused. It reports whether it took one.
-func (r *Run) takeExtraStepBefore(next scriptStep) bool {
+func (r *Runner) takeExtraStepBefore(next scriptStep) bool {
 	// A hand-written script has no times. If its next request or fault has to wait for a stuck request, the run
 	// switches simulated time on, so that the stuck request can time out. An extra step would be untimed like the
 	// script, and an untimed step restarts all timers. So no extra step may interrupt that wait.
@@ -257,7 +257,7 @@ func (r *Run) takeExtraStepBefore(next scriptStep) bool {
 // a scripted read would overtake a write that a fault has slowed down.
 //
 // The step never uses a message that is reserved for a later step of the script.
-func (r *Run) stepLaggingRequests(undisturbed *sim.Fork) bool {
+func (r *Runner) stepLaggingRequests(undisturbed *sim.Fork) bool {
 	if !r.hasWaitStepsLeft() || !r.lagsBehind(undisturbed) {
 		return false
 	}
@@ -288,7 +288,7 @@ func (r *Run) stepLaggingRequests(undisturbed *sim.Fork) bool {
 
 // recordCauseIfTimeout checks whether the last step was the timeout of a node whose message the script withholds.
 // It records the first such message, so that the comparison can explain the timeout to the user.
-func (r *Run) recordCauseIfTimeout() {
+func (r *Runner) recordCauseIfTimeout() {
 	w, node := r.World(), r.Point.Choice.From
 	if r.Point.Choice.Verb != engine.FireTimer || r.scriptedTimeout != "" {
 		return
@@ -302,7 +302,7 @@ func (r *Run) recordCauseIfTimeout() {
 
 // nameWithheld returns the name of a deliverable message from or to node that the script reserves for a later
 // step, or "". Such a message may explain a timeout that the user would otherwise blame on their own fault.
-func (r *Run) nameWithheld(node engine.NodeID) string {
+func (r *Runner) nameWithheld(node engine.NodeID) string {
 	for _, m := range r.World().Flight() {
 		c := m.Choice(engine.DeliverMsg)
 		if (c.From == node || c.To == node) && r.CanArrive(c) && r.isReservedForScript(c) {
@@ -317,7 +317,7 @@ func (r *Run) nameWithheld(node engine.NodeID) string {
 //
 // The run moves by at most one step per call. So if the hosts' clocks have to advance first, takeOrSkip takes
 // only that step, and leaves the scripted step for the next call.
-func (r *Run) takeOrSkip(next scriptStep) (hasMoved bool) {
+func (r *Runner) takeOrSkip(next scriptStep) (hasMoved bool) {
 	snapshot := r.Replay
 	isTaken := false
 	if !r.undoesUsersCrash(next.after.Point.Choice) {
@@ -341,14 +341,14 @@ func (r *Run) takeOrSkip(next scriptStep) (hasMoved bool) {
 }
 
 // undoesUsersCrash reports whether c restarts a host that the user has crashed.
-func (r *Run) undoesUsersCrash(c engine.Choice) bool {
+func (r *Runner) undoesUsersCrash(c engine.Choice) bool {
 	isOfHost := func(crash engine.Choice) bool { return crash.From == c.From }
 	return c.Verb == engine.RestartHost && slices.ContainsFunc(r.crashesByUser, isOfHost)
 }
 
 // recordScriptedInput records that the run has taken or skipped a request, a fault or a repair of the script.
 // Skipped steps are listed for the user.
-func (r *Run) recordScriptedInput(step scriptStep, isTaken bool) {
+func (r *Runner) recordScriptedInput(step scriptStep, isTaken bool) {
 	p := step.after.Point
 	c := p.Choice
 	if c.Verb == engine.CallOp {
@@ -366,7 +366,7 @@ func (r *Run) recordScriptedInput(step scriptStep, isTaken bool) {
 }
 
 // recordRedirect notes it if the last step has sent a call of the script to another server, because its own is down.
-func (r *Run) recordRedirect(call engine.Choice) {
+func (r *Runner) recordRedirect(call engine.Choice) {
 	w := r.World()
 	planned, used := sim.FindServer(w, call), sim.FindServer(w, r.Point.Choice)
 	if used != planned && w.Node(planned) != nil && !w.Up(planned) {
@@ -378,14 +378,14 @@ func (r *Run) recordRedirect(call engine.Choice) {
 
 // advanceScriptPosition counts one more step of the script as done. Logical time is measured from the latest
 // such step, so its other fields restart at zero.
-func (r *Run) advanceScriptPosition() {
+func (r *Runner) advanceScriptPosition() {
 	r.logicalTime = logicalTime{scriptSteps: r.logicalTime.scriptSteps + 1}
 	r.timeOrigin = r.Now()
 }
 
 // isRedundant reports whether nothing is lost by skipping a scripted fault or repair that was impossible. For example,
 // the script crashes a host that the user has crashed before.
-func (r *Run) isRedundant(step scriptStep) bool {
+func (r *Runner) isRedundant(step scriptStep) bool {
 	w, c := r.World(), step.after.Point.Choice
 	switch c.Verb {
 	case engine.CrashHost:
@@ -407,7 +407,7 @@ func (r *Run) isRedundant(step scriptStep) bool {
 
 // hasOutcomeOfScript reports whether the run ends as its script does without the user's faults: with the same
 // results of requests, chosen values and violations, and with no more stuck attempts.
-func (r *Run) hasOutcomeOfScript() bool {
+func (r *Runner) hasOutcomeOfScript() bool {
 	start, scriptEnd := r.script.stateAfter(0), r.undisturbedState()
 	return haveSameResults(start.World(), &r.Fork, scriptEnd) &&
 		slices.Equal(recap.ChosenValues(r.World()), recap.ChosenValues(scriptEnd.World())) &&

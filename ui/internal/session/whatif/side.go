@@ -14,7 +14,7 @@ import (
 
 // side is one of the runs in a comparison. The script or the scheduler drives it, and it repeats some of the user's inputs.
 type side struct {
-	Run
+	Runner
 	experiment *experiment
 	inputs     []input // still to come
 	path       []visit // from the experiment's origin to the current point
@@ -41,8 +41,8 @@ type horizon struct {
 }
 
 // newSide returns a run for one side of the comparison. It starts as a copy of origin, and has no inputs yet.
-func (x *experiment) newSide(origin Run) *side {
-	s := &side{Run: origin, experiment: x}
+func (x *experiment) newSide(origin Runner) *side {
+	s := &side{Runner: origin, experiment: x}
 	s.requests = pendingRequests(s.World())
 	s.appendPointToPath()
 	return s
@@ -104,7 +104,7 @@ func (s *side) reachedHorizon(planned horizon) horizon {
 // stepPreview is the step that the script or the scheduler would take next on a side.
 type stepPreview struct {
 	exists          bool
-	after           Run // a copy of the run that has taken the step
+	after           Runner // a copy of the run that has taken the step
 	isWithinHorizon bool
 	isAutomaticCall bool
 }
@@ -142,7 +142,7 @@ func (s *side) advance(h horizon) bool {
 	case next.isAutomaticCall:
 		s.takeOwnCall(next.after)
 	default:
-		s.Run = next.after
+		s.Runner = next.after
 		s.appendPointToPath()
 	}
 	return true
@@ -193,7 +193,7 @@ func (s *side) previewSchedulerStep(h horizon) stepPreview {
 		return !s.isRepetition(c)
 	}
 
-	trial := s.Run
+	trial := s.Runner
 	if !trial.StepExcept(isRefused) {
 		return stepPreview{}
 	}

@@ -56,7 +56,7 @@ type audit struct {
 }
 
 // judgeSummaries returns the laws that the summaries of a session break, each with the evidence. It plays the session on.
-func judgeSummaries(t *testing.T, s *session.Session, c *whatif.Comparison) map[string]string {
+func judgeSummaries(t *testing.T, s *session.Session, c *whatif.ComparedRuns) map[string]string {
 	broken := map[string]string{}
 	end, changed := s.Timeline.Cursor(), c.ChangedRun()
 	own := auditSummary(s, end, s.Inputs.InstructionsAt(end), broken)
@@ -126,7 +126,7 @@ func (a *audit) mayNeedNoFault(st recap.Statement) bool {
 
 // checkComparison checks that a comparison has the outage that only the run with the faults has, and a finding if they have
 // cost a request its answer.
-func (a *audit) checkComparison(c *whatif.Comparison) {
+func (a *audit) checkComparison(c *whatif.ComparedRuns) {
 	without, _ := ends(c)
 	isOutage := func(f recap.Finding) bool { return f.Kind == recap.Blocked || f.Kind == recap.Outage }
 	if measureOutage(a.line) >= time.Second && measureOutage(without.Line()) == 0 && !slices.ContainsFunc(c.Findings, isOutage) {

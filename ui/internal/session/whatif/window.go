@@ -35,14 +35,14 @@ func windowFromStart(end *timeline.Point) window {
 
 // selectWindow returns the part of the user's run to compare. It reaches at most MaxRequestSteps to either side
 // of the last fault. Within that range, it starts just before the user first disturbs the run.
-func (a *InputLog) selectWindow(line []*timeline.Point, lastFaultStep int) window {
+func (l *InputLog) selectWindow(line []*timeline.Point, lastFaultStep int) window {
 	lastStep := len(line) - 1
 	earliestAllowed := lastFaultStep - MaxRequestSteps
 	end := min(lastStep, lastFaultStep+MaxRequestSteps)
 
 	start := end // stays there if the only fault is a message that was delayed after the last step
 	hasOlderFaults := false
-	for _, disturbance := range a.listDisturbances(line[:end+1]) { // oldest first
+	for _, disturbance := range l.listDisturbances(line[:end+1]) { // oldest first
 		if disturbance.Step >= earliestAllowed {
 			start = disturbance.Step - 1
 			break
@@ -55,21 +55,21 @@ func (a *InputLog) selectWindow(line []*timeline.Point, lastFaultStep int) windo
 
 // listDisturbances returns the steps on a line with which the user has disturbed the run, such as crashes, oldest first.
 // If the user has started a what-if on the line, the steps before it are its setup, and are omitted.
-func (a *InputLog) listDisturbances(line []*timeline.Point) []*timeline.Point {
+func (l *InputLog) listDisturbances(line []*timeline.Point) []*timeline.Point {
 	// Delaying a message after the last step can start a what-if. The whole line is then its setup.
-	afterLastStep := a.PendingAt(line[len(line)-1])
+	afterLastStep := l.PendingAt(line[len(line)-1])
 	if afterLastStep.NewWhatIf != nil {
 		return nil
 	}
 
-	userSteps := a.userStepsSinceWhatIfStart(line)
-	return slices.DeleteFunc(userSteps, func(p *timeline.Point) bool { return !a.isDisturbance(p) })
+	userSteps := l.userStepsSinceWhatIfStart(line)
+	return slices.DeleteFunc(userSteps, func(p *timeline.Point) bool { return !l.isDisturbance(p) })
 }
 
 // isDisturbance reports whether the step to p departs from the undisturbed run: it is a fault of the user,
 // follows a delay, starts a what-if, or changes how random durations are drawn.
-func (a *InputLog) isDisturbance(p *timeline.Point) bool {
-	record := a.steps[p]
+func (l *InputLog) isDisturbance(p *timeline.Point) bool {
+	record := l.steps[p]
 	isFault := record.author == User && isComparedFault(p)
 	changesDraws := p.Timing.Keyed != p.Parent.Timing.Keyed && !sim.IsDeferredKey(p.Timing.Keyed)
 	return isFault || record.userDelays != nil || record.startedWhatIf != nil || changesDraws
@@ -77,8 +77,8 @@ func (a *InputLog) isDisturbance(p *timeline.Point) bool {
 
 // originOf returns the run at the start of a window, from which all sides of a comparison are played. If the
 // user's run is a what-if there, so is the result. Otherwise the scheduler drives it.
-func (a *InputLog) originOf(w window, s *sim.Sim) (origin Run) {
-	if whatIf := a.whatIfToFollow(w); whatIf.isScriptActive() {
+func (l *InputLog) originOf(w window, s *sim.Sim) (origin Runner) {
+	if whatIf := l.whatIfToFollow(w); whatIf.isScriptActive() {
 		origin = *whatIf
 	} else {
 		origin = newUnscriptedRun(s.Fork(w.first()))
@@ -86,7 +86,7 @@ func (a *InputLog) originOf(w window, s *sim.Sim) (origin Run) {
 
 	// All sides must use the same table of random latencies as the user's run.
 	if origin.LatencyKey == "" {
-		origin.LatencyKey = a.actionsAtStart(w).LatencyKey
+		origin.LatencyKey = l.actionsAtStart(w).LatencyKey
 	}
 	return origin
 }
@@ -94,24 +94,24 @@ func (a *InputLog) originOf(w window, s *sim.Sim) (origin Run) {
 // whatIfToFollow returns the what-if that drives the compared part of the user's run, in its state at the start of
 // that part. It returns nil if there is none, or if the user has abandoned it on the way, because
 // following its script would then not reproduce the user's run.
-func (a *InputLog) whatIfToFollow(compared window) *Run {
-	if !a.IsWhatIf(compared.last()) {
+func (l *InputLog) whatIfToFollow(compared window) *Runner {
+	if !l.IsWhatIf(compared.last()) {
 		return nil
 	}
-	if newWhatIf := a.actionsAtStart(compared).NewWhatIf; newWhatIf != nil {
+	if newWhatIf := l.actionsAtStart(compared).NewWhatIf; newWhatIf != nil {
 		return newWhatIf
 	}
 
 	// No what-if starts here, but an older one may be under way. Each step's record has its state after that step.
-	stepBeforeComparison := a.steps[compared.first()]
+	stepBeforeComparison := l.steps[compared.first()]
 	return stepBeforeComparison.whatIfAfter
 }
 
 // actionsAtStart returns the user's actions at the first point of a window, such as delaying a message.
 // They are stored with the following step, or are still pending if there is none.
-func (a *InputLog) actionsAtStart(w window) Pending {
+func (l *InputLog) actionsAtStart(w window) Pending {
 	if len(w.points) == 1 {
-		return a.PendingAt(w.first())
+		return l.PendingAt(w.first())
 	}
-	return a.PendingBefore(w.points[1])
+	return l.PendingBefore(w.points[1])
 }

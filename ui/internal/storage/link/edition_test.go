@@ -95,7 +95,7 @@ func readLink(t *testing.T, address string) *script.Script {
 }
 
 // playWhole plays a script, and fails the test if a step fails, is skipped or differs from its fingerprint.
-func playWhole(t *testing.T, s *script.Script) *transcript.Run {
+func playWhole(t *testing.T, s *script.Script) *transcript.PlayedRun {
 	t.Helper()
 	r, err := transcript.Play(s, presets.Protocols())
 	if err != nil {
@@ -109,7 +109,7 @@ func playWhole(t *testing.T, s *script.Script) *transcript.Run {
 	return r
 }
 
-func listResults(r *transcript.Run) string {
+func listResults(r *transcript.PlayedRun) string {
 	var lines, violated []string
 	for _, op := range r.End.State().History().Ops() {
 		lines = append(lines, strings.TrimSpace(fmt.Sprint(op.ID, " ", op.Outcome, " ", op.Value))+"\n")

@@ -18,8 +18,8 @@ import (
 // Write writes the cards of a run as one self-contained page. It makes no network requests, and its Content
 // Security Policy allows only its own script. theme is "light", "dark", or empty to follow the
 // reader's preference. With ascii, all other characters are escaped.
-func Write(out io.Writer, run *Run, theme string, ascii bool) error {
-	return writeDeck(out, deck{Run: *run}, theme, ascii)
+func Write(out io.Writer, run *RunCards, theme string, ascii bool) error {
+	return writeDeck(out, deck{RunCards: *run}, theme, ascii)
 }
 
 // commentsAndIndents matches what a script can do without: its lines of comment, and the tabs that start the others.

@@ -9,8 +9,8 @@ import (
 	"synod/ui/internal/picture/webtimeline"
 )
 
-// Run is the cards of one run.
-type Run struct {
+// RunCards is the cards of one run.
+type RunCards struct {
 	*cards.Lesson
 	Lines []Line `json:"lines,omitempty"` // the list of its overview, if it has one
 
@@ -49,18 +49,18 @@ const (
 
 // deck is the data of an exported page.
 type deck struct {
-	Run
+	RunCards
 	Runs map[int]string `json:"runs,omitempty"` // if it has several runs, their headings by their first cards
 }
 
 // WriteRuns is Write for several runs, each of which becomes a chapter. It modifies their cards.
-func WriteRuns(out io.Writer, title string, runs []*Run, theme string, ascii bool) error {
+func WriteRuns(out io.Writer, title string, runs []*RunCards, theme string, ascii bool) error {
 	return writeDeck(out, join(title, runs), theme, ascii)
 }
 
 // join returns the cards of several runs as one deck. An address starts with the number of its run, as in 2-a7.
 // Slides are counted apart, as in slide-1, so that adding one changes no link to a step.
-func join(title string, runs []*Run) deck {
+func join(title string, runs []*RunCards) deck {
 	joined := deck{Lesson: &cards.Lesson{Title: title}, Runs: map[int]string{}}
 	slides := 0
 	for i, run := range runs {

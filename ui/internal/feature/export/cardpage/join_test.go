@@ -30,7 +30,7 @@ func listPictures(d *cards.Lesson) (pictures [][]string) {
 }
 
 func TestJoinedRunsKeepTheirPicturesAndGetDistinctAddresses(t *testing.T) {
-	var runs []*Run
+	var runs []*RunCards
 	var want [][]string
 	for _, name := range []string{"one-round", "stale-read"} {
 		preset, _ := presets.Find(name)
@@ -39,7 +39,7 @@ func TestJoinedRunsKeepTheirPicturesAndGetDistinctAddresses(t *testing.T) {
 			t.Fatal(err)
 		}
 		run := scenario.Illustrated()
-		runs, want = append(runs, &Run{Lesson: run}), append(want, listPictures(run)...)
+		runs, want = append(runs, &RunCards{Lesson: run}), append(want, listPictures(run)...)
 	}
 
 	joined := join("both", runs)
@@ -56,11 +56,11 @@ func TestJoinedRunsKeepTheirPicturesAndGetDistinctAddresses(t *testing.T) {
 }
 
 func TestTranscriptGivesTheCountOfOmittedEventsNoStep(t *testing.T) {
-	run := &Run{
+	run := &RunCards{
 		Lesson: &cards.Lesson{Cards: []cards.Card{{Kind: Overview}}},
 		Lines:  []Line{{Text: "2 more", Tone: "aside", Step: 4}},
 	}
-	if got := transcript(join("one", []*Run{run})); !strings.Contains(got, "<p>2 more</p>") {
+	if got := transcript(join("one", []*RunCards{run})); !strings.Contains(got, "<p>2 more</p>") {
 		t.Errorf("got the transcript %q, want the count without a step", got)
 	}
 }

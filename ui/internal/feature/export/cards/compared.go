@@ -15,7 +15,7 @@ type Pair struct {
 	Second   *session.SecondRun
 	At       *timeline.Point
 	Asks     bool               // a question of either script is on the screen
-	Contrast narrate.Comparison // otherwise: what the runs answer differently
+	Contrast narrate.AnswerPair // otherwise: what the runs answer differently
 }
 
 // Compared is the card of a comparison: a question, and a side for each run instead of one picture.

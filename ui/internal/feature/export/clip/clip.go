@@ -16,7 +16,7 @@ import (
 
 // Clip is the part of a played run that is exported.
 type Clip struct {
-	Run     *transcript.Run
+	Run     *transcript.PlayedRun
 	Stretch export.Stretch
 
 	cutEndings string // a warning about the endings that the trim has removed, or ""
@@ -24,21 +24,21 @@ type Clip struct {
 }
 
 // Kept returns all of r that is public, whatever its trim: no undone or removed step, and no private text.
-func Kept(r *transcript.Run) *transcript.Run {
+func Kept(r *transcript.PlayedRun) *transcript.PlayedRun {
 	return r.Show(rundoc.View{Untrimmed: true}, rundoc.ScriptOptions{End: r.End})
 }
 
 // Of returns what an audience sees of r: its public part, within the user's trim.
-func Of(r *transcript.Run) (*Clip, error) {
+func Of(r *transcript.PlayedRun) (*Clip, error) {
 	return ofTour(r, rundoc.View{}, rundoc.ScriptOptions{End: r.End})
 }
 
 // Publish returns all that others may have of r. A built-in scenario has nothing to hide beyond its trim.
-func Publish(r *transcript.Run) *transcript.Run {
+func Publish(r *transcript.PlayedRun) *transcript.PlayedRun {
 	return r.Show(rundoc.View{Untrimmed: r.Script.BuiltIn}, rundoc.ScriptOptions{End: r.End})
 }
 
-func ofTour(r *transcript.Run, view rundoc.View, form rundoc.ScriptOptions) (*Clip, error) {
+func ofTour(r *transcript.PlayedRun, view rundoc.View, form rundoc.ScriptOptions) (*Clip, error) {
 	if err := r.Doc.CheckTrim(); err != nil {
 		return nil, err
 	}
@@ -53,7 +53,7 @@ func ofTour(r *transcript.Run, view rundoc.View, form rundoc.ScriptOptions) (*Cl
 }
 
 // ClipOf returns the part of r that the format exports. If asReplay is set, a format that plays the run skips its false starts.
-func (f *Format) ClipOf(r *transcript.Run, asReplay bool) (*Clip, error) {
+func (f *Format) ClipOf(r *transcript.PlayedRun, asReplay bool) (*Clip, error) {
 	if f.AllBranches {
 		c, trim := &Clip{Run: r, Stretch: export.Whole(r)}, r.Doc.Trim()
 		c.Stretch.From, c.Stretch.To = trim.Begin+1, min(cmp.Or(trim.End, r.End.Step), r.End.Step)
@@ -66,7 +66,7 @@ func (f *Format) ClipOf(r *transcript.Run, asReplay bool) (*Clip, error) {
 }
 
 // formOfReplay returns how a replay of r ends. It does not jump to where a recording was saved.
-func formOfReplay(r *transcript.Run) rundoc.ScriptOptions {
+func formOfReplay(r *transcript.PlayedRun) rundoc.ScriptOptions {
 	if r.Script.Head.Lesson.ID == "" && r.Doc.IsRecording() {
 		return rundoc.ScriptOptions{}
 	}
@@ -75,7 +75,7 @@ func formOfReplay(r *transcript.Run) rundoc.ScriptOptions {
 
 // OfRange returns a range of r for the format. If the range lies on an earlier ending, a format that can list that gets a
 // run which stops there.
-func (f *Format) OfRange(r *transcript.Run, s export.Stretch) *Clip {
+func (f *Format) OfRange(r *transcript.PlayedRun, s export.Stretch) *Clip {
 	if !f.AnyEnding || s.Away == "" {
 		c := &Clip{Run: r, Stretch: s}
 		if f.Timed && formOfReplay(r).End == nil {

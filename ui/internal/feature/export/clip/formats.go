@@ -19,7 +19,7 @@ import (
 type Format struct {
 	Name        string
 	Extension   string // the file extension, if it differs from name
-	WriteRun    func(out io.Writer, r *transcript.Run, s export.Stretch, o RunOptions) error
+	WriteRun    func(out io.Writer, r *transcript.PlayedRun, s export.Stretch, o RunOptions) error
 	WriteFilm   func(f *export.Film, out io.Writer) error
 	Still       bool // shows a single moment, by default the last
 	Timed       bool // takes --speed
@@ -50,10 +50,10 @@ type RunOptions struct{ ASCII, Messages bool }
 // Formats lists the formats in the order of the help text.
 var Formats = []Format{
 	{Name: "md", Holds: Everything &^ Timing, AnyEnding: true, SkipsAsides: true,
-		WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, o RunOptions) error {
+		WriteRun: func(out io.Writer, r *transcript.PlayedRun, s export.Stretch, o RunOptions) error {
 			return export.Page{Run: r, From: s.From, To: s.To, ASCII: o.ASCII}.Markdown(out)
 		}},
-	{Name: "svg", WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, o RunOptions) error {
+	{Name: "svg", WriteRun: func(out io.Writer, r *transcript.PlayedRun, s export.Stretch, o RunOptions) error {
 		line := r.Line()
 		title := explain.TitleWithSystem(line[0].State().System(), r.Script.Head.Title)
 		return export.Picture{Run: r, Title: title, Line: line, From: s.From, To: s.To, ASCII: o.ASCII, Messages: o.Messages}.SVG(out)
@@ -67,19 +67,19 @@ var Formats = []Format{
 	{Name: "cast3", Holds: Everything, Extension: "cast", Timed: true, Animated: true,
 		WriteFilm: func(f *export.Film, out io.Writer) error { return f.Cast(out, 3) }},
 	{Name: "mermaid", Holds: Notes | Chapters, Extension: "mmd", MaxLength: export.MermaidMost,
-		WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, o RunOptions) error {
+		WriteRun: func(out io.Writer, r *transcript.PlayedRun, s export.Stretch, o RunOptions) error {
 			return export.Diagram{Run: r, Stretch: s, ASCII: o.ASCII}.Mermaid(out)
 		}},
 	{Name: "shiviz", Extension: "log", ForPrograms: true,
-		WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, _ RunOptions) error {
+		WriteRun: func(out io.Writer, r *transcript.PlayedRun, s export.Stretch, _ RunOptions) error {
 			return export.ShiViz(out, r, s)
 		}},
 	{Name: "itf", Extension: "itf.json", ForPrograms: true, FullStates: true,
-		WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, o RunOptions) error {
+		WriteRun: func(out io.Writer, r *transcript.PlayedRun, s export.Stretch, o RunOptions) error {
 			return export.ITF(JSONWriter(out, o.ASCII), r, s)
 		}},
 	{Name: "json", ForPrograms: true, AllBranches: true, Holds: Notes | Chapters | Questions | Branches,
-		WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, o RunOptions) error {
+		WriteRun: func(out io.Writer, r *transcript.PlayedRun, s export.Stretch, o RunOptions) error {
 			return export.JSON(JSONWriter(out, o.ASCII), r, s)
 		}},
 }

@@ -35,14 +35,14 @@ func LinkKind(scenario string) *generated.Kind {
 }
 
 // Linked returns r with the branches of its link, and so with the same names for its points.
-func Linked(r *transcript.Run) *transcript.Run {
+func Linked(r *transcript.PlayedRun) *transcript.PlayedRun {
 	return r.Show(rundoc.View{Untrimmed: true, SkipFalseStarts: true}, rundoc.ScriptOptions{End: r.End})
 }
 
 // Link returns the URL fragment that carries the trimmed part of r, with the comparison in contents,
 // and says what did not fit. The fragment names the step at which that part begins, because a page opens a link
 // without one at its end.
-func Link(r *transcript.Run, contents link.Contents) (fragment, omitted string, err error) {
+func Link(r *transcript.PlayedRun, contents link.Contents) (fragment, omitted string, err error) {
 	c, err := ofTour(r, rundoc.View{SkipFalseStarts: contents.Beside == ""}, rundoc.ScriptOptions{End: r.End}) // a comparison may name one
 	if err != nil {
 		return "", "", err

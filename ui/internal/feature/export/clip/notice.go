@@ -12,7 +12,7 @@ import (
 
 // CheckSteps returns an error if r lacks a recorded step that an export of the steps up to lastStep would show. A lastStep
 // of 0 stands for all steps.
-func CheckSteps(r *transcript.Run, lastStep int) error {
+func CheckSteps(r *transcript.PlayedRun, lastStep int) error {
 	isLost := func(ev script.Event) bool {
 		return ev.Skipped && ev.Entry.Kind == script.Choose && (lastStep == 0 || ev.Point.Step < lastStep)
 	}
@@ -33,9 +33,9 @@ func CheckSteps(r *transcript.Run, lastStep int) error {
 }
 
 // Notice returns the reason why r may differ from the run that was stored, or "".
-func Notice(r *transcript.Run) string { return cmp.Or(r.Notice, firstNotice(r).Notice) }
+func Notice(r *transcript.PlayedRun) string { return cmp.Or(r.Notice, firstNotice(r).Notice) }
 
-func firstNotice(r *transcript.Run) script.Event {
+func firstNotice(r *transcript.PlayedRun) script.Event {
 	if i := slices.IndexFunc(r.Events, func(ev script.Event) bool { return ev.Notice != "" }); i >= 0 {
 		return r.Events[i]
 	}

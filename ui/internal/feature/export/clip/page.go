@@ -57,7 +57,7 @@ func (c *Clip) PageWriter(o PageOptions) (func(io.Writer) error, error) {
 }
 
 // PreparePage plays the clip, and returns the function that draws the cards of its page, which is the slow part.
-func (c *Clip) PreparePage(o PageOptions) (draw func() (*cardpage.Run, error), err error) {
+func (c *Clip) PreparePage(o PageOptions) (draw func() (*cardpage.RunCards, error), err error) {
 	excerpt, first, moment := *c.Run.Script, "0", 0
 	excerpt.Entries = nil
 	for _, ev := range c.Run.Events {
@@ -87,7 +87,7 @@ func (c *Clip) PreparePage(o PageOptions) (draw func() (*cardpage.Run, error), e
 		}
 	}
 	scenario.Progress = o.Progress
-	return func() (*cardpage.Run, error) {
+	return func() (*cardpage.RunCards, error) {
 		return story.Tell(shown, scenario.Illustrated(), story.Options{
 			IsCompared:    o.Beside != "",
 			IsListed:      o.IsListed,

@@ -47,7 +47,7 @@ func TestAnimationClosesOnEveryEnding(t *testing.T) {
 func TestPageNamesEachEnding(t *testing.T) {
 	s := written(t, "", threeEndings)
 	own, _ := tell(t, s, "0", Options{})
-	for _, page := range []*cardpage.Run{own, tellLink(t, s)} {
+	for _, page := range []*cardpage.RunCards{own, tellLink(t, s)} {
 		var menu []string
 		for _, c := range page.Cards {
 			if c.Kind == cardpage.Closing {

@@ -27,7 +27,7 @@ import (
 const maxSlideCard = 800
 
 // OfSlide returns the page of a slide.
-func OfSlide(slide playlist.Slide) *cardpage.Run {
+func OfSlide(slide playlist.Slide) *cardpage.RunCards {
 	title := narrate.Clean(slide.Title)
 	all := []cards.Card{{Kind: cardpage.Slide, At: "@"}}
 	for _, paragraph := range slide.Paragraphs {
@@ -41,7 +41,7 @@ func OfSlide(slide playlist.Slide) *cardpage.Run {
 	for i := range all {
 		all[i].Hold = readingTime(title, strings.Join(all[i].Says, " "))
 	}
-	return &cardpage.Run{Lesson: &cards.Lesson{Title: title, Cards: all}}
+	return &cardpage.RunCards{Lesson: &cards.Lesson{Title: title, Cards: all}}
 }
 
 // followClicker makes the page's buttons stop where page down stops, and adds the cards that close an entry.

@@ -42,6 +42,6 @@ func OpenLink(fragment string) (*Link, error) {
 }
 
 // Tell returns the page of the run. Only the cards that it adds to the Outline have pictures.
-func (l *Link) Tell() (*cardpage.Run, error) {
+func (l *Link) Tell() (*cardpage.RunCards, error) {
 	return Tell(l.script, l.Outline(), l.options)
 }

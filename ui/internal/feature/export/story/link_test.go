@@ -11,7 +11,7 @@ import (
 	"synod/ui/internal/storage/recfile"
 )
 
-func tellLink(t *testing.T, s *script.Script) *cardpage.Run {
+func tellLink(t *testing.T, s *script.Script) *cardpage.RunCards {
 	t.Helper()
 	fragment, err := link.Of(s)
 	if err != nil {

@@ -61,7 +61,7 @@ type story struct {
 	Options
 	session *session.Session
 	tour    *rundoc.Tour // of every move
-	page    *cardpage.Run
+	page    *cardpage.RunCards
 	visits  []*visit
 }
 
@@ -82,8 +82,8 @@ type visit struct {
 }
 
 // Tell returns the page of a script whose cards are given. It modifies them.
-func Tell(s *script.Script, illustrated *cards.Lesson, o Options) (*cardpage.Run, error) {
-	page := &cardpage.Run{Lesson: illustrated}
+func Tell(s *script.Script, illustrated *cards.Lesson, o Options) (*cardpage.RunCards, error) {
+	page := &cardpage.RunCards{Lesson: illustrated}
 	if (!isRecording(s) && !o.IsListed) || len(page.Cards) == 0 {
 		return page, nil
 	}
@@ -121,7 +121,7 @@ func Tell(s *script.Script, illustrated *cards.Lesson, o Options) (*cardpage.Run
 func isRecording(s *script.Script) bool { return recfile.IsUsersRun(s) || len(pace.OwnNotes(s)) > 0 }
 
 // open plays a script, and divides the page's cards among its visits.
-func open(s *script.Script, page *cardpage.Run, o Options) (*story, error) {
+func open(s *script.Script, page *cardpage.RunCards, o Options) (*story, error) {
 	session, err := session.Open(s, presets.Protocols())
 	if err != nil {
 		return nil, err

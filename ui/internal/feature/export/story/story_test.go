@@ -58,7 +58,7 @@ func writtenFor(t *testing.T, protocol, header, body string) *script.Script {
 }
 
 // tell returns the page of a script from a step on, and the cards without its story.
-func tell(t *testing.T, s *script.Script, from string, o Options) (page *cardpage.Run, plain []cards.Card) {
+func tell(t *testing.T, s *script.Script, from string, o Options) (page *cardpage.RunCards, plain []cards.Card) {
 	t.Helper()
 	scenario, err := cards.OpenScenario("", s)
 	if err != nil {
@@ -74,7 +74,7 @@ func tell(t *testing.T, s *script.Script, from string, o Options) (page *cardpag
 	return page, plain
 }
 
-func formatLines(page *cardpage.Run) string {
+func formatLines(page *cardpage.RunCards) string {
 	var lines []string
 	for _, l := range page.Lines {
 		lines = append(lines, fmt.Sprintf("%d %s: %s", l.Step, l.Tone, l.Text))

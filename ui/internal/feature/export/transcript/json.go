@@ -203,7 +203,7 @@ func (e *asciiEscaper) Write(p []byte) (int, error) {
 }
 
 // Document returns the run as a JSON document.
-func (r *Run) Document() Document {
+func (r *PlayedRun) Document() Document {
 	sys := r.Start.System()
 	d := Document{
 		Synod: FormatVersion, OK: r.Err == nil, Title: r.Script.Head.Title,

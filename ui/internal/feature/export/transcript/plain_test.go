@@ -19,7 +19,7 @@ import (
 
 var update = flag.Bool("update", false, "write the golden files")
 
-func playLockScript(t *testing.T, more string) *transcript.Run {
+func playLockScript(t *testing.T, more string) *transcript.PlayedRun {
 	t.Helper()
 	src, err := os.ReadFile(filepath.Join("testdata", "lock.synod"))
 	if err != nil {

@@ -20,7 +20,7 @@ var (
 
 // countQuestionMarks counts the "?" in a run's text. In ASCII, each character without a fallback
 // adds one.
-func countQuestionMarks(t *testing.T, r *transcript.Run, o transcript.Options) int {
+func countQuestionMarks(t *testing.T, r *transcript.PlayedRun, o transcript.Options) int {
 	t.Helper()
 	var out strings.Builder
 	o.Why = true

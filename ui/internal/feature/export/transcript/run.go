@@ -10,8 +10,8 @@ import (
 	"synod/ui/internal/session/rundoc"
 )
 
-// Run is a script that has been played to its end, or until it failed.
-type Run struct {
+// PlayedRun is a script that has been played to its end, or until it failed.
+type PlayedRun struct {
 	Script *script.Script
 	Start  *engine.World
 	Doc    *rundoc.Doc
@@ -26,8 +26,8 @@ type Run struct {
 }
 
 // Play plays a script. It returns a *script.Error if the header is invalid; later failures are in
-// Run.Err.
-func Play(s *script.Script, protocols script.Registry) (*Run, error) {
+// PlayedRun.Err.
+func Play(s *script.Script, protocols script.Registry) (*PlayedRun, error) {
 	w, err := s.World(protocols)
 	if err != nil {
 		return nil, err
@@ -36,21 +36,21 @@ func Play(s *script.Script, protocols script.Registry) (*Run, error) {
 }
 
 // Show returns one of r's tours as a run of its own, which has nothing else.
-func (r *Run) Show(view rundoc.View, form rundoc.ScriptOptions) *Run {
+func (r *PlayedRun) Show(view rundoc.View, form rundoc.ScriptOptions) *PlayedRun {
 	return playFrom(r.Doc.Tour(view).Script(form), r.Start)
 }
 
-func playFrom(s *script.Script, w *engine.World) *Run {
+func playFrom(s *script.Script, w *engine.World) *PlayedRun {
 	player := script.NewPlayer(s, w)
 	doc := rundoc.Load(player)
-	r := &Run{Script: s, Start: w, Doc: doc, End: doc.End(), Notice: player.Notice(), tree: player.Timeline()}
+	r := &PlayedRun{Script: s, Start: w, Doc: doc, End: doc.End(), Notice: player.Notice(), tree: player.Timeline()}
 	for _, ev := range doc.Events() {
 		r.addEvent(ev)
 	}
 	return r
 }
 
-func (r *Run) addEvent(ev script.Event) {
+func (r *PlayedRun) addEvent(ev script.Event) {
 	r.Events = append(r.Events, ev)
 	if ev.Err != nil && (r.Err == nil || (r.Script.Changed() && ev.Entry.Kind != script.Expect)) {
 		r.Err = ev.Err
@@ -67,20 +67,20 @@ func (r *Run) addEvent(ev script.Event) {
 }
 
 // listOpeningNotices returns what a reader should know before the first step.
-func (r *Run) listOpeningNotices() []string {
+func (r *PlayedRun) listOpeningNotices() []string {
 	notices := []string{script.DescribeEdition(r.Start.System()), r.Notice}
 	return slices.DeleteFunc(notices, func(notice string) bool { return notice == "" })
 }
 
 // judgedPoint returns the point whose properties are the run's verdict. It is after End if the user of a recording has
 // stepped back before quitting.
-func (r *Run) judgedPoint() *timeline.Point { return r.Doc.JudgedPoint() }
+func (r *PlayedRun) judgedPoint() *timeline.Point { return r.Doc.JudgedPoint() }
 
 // Line returns the points from the start to the end of the run.
-func (r *Run) Line() []*timeline.Point { return r.End.Line() }
+func (r *PlayedRun) Line() []*timeline.Point { return r.End.Line() }
 
 // Find returns the point with the given mark or ID, such as "b7", or nil.
-func (r *Run) Find(name string) *timeline.Point { return r.tree.Find(name) }
+func (r *PlayedRun) Find(name string) *timeline.Point { return r.tree.Find(name) }
 
 // pointLabel returns the step number of a point on the first branch, and the ID of any other.
 func pointLabel(p *timeline.Point) string {

@@ -26,7 +26,7 @@ type Options struct {
 const wrapWidth = 80
 
 // Text writes the run as plain text.
-func (r *Run) Text(out io.Writer, o Options) error {
+func (r *PlayedRun) Text(out io.Writer, o Options) error {
 	t := &textPrinter{out: bufio.NewWriter(out), Options: o, run: r}
 	t.printHeader()
 
@@ -49,7 +49,7 @@ func (r *Run) Text(out io.Writer, o Options) error {
 type textPrinter struct {
 	Options
 	out      *bufio.Writer
-	run      *Run
+	run      *PlayedRun
 	needsGap bool // the last line was not blank
 }
 
@@ -280,7 +280,7 @@ func (t *textPrinter) printSummary() {
 }
 
 // firstViolation returns where the ith property was first violated, on any branch, or nil.
-func (r *Run) firstViolation(i int) *timeline.Point {
+func (r *PlayedRun) firstViolation(i int) *timeline.Point {
 	for _, ev := range r.Events {
 		if ev.Point != nil && ev.Point.Score[i].Broken != "" {
 			return ev.Point
@@ -291,7 +291,7 @@ func (r *Run) firstViolation(i int) *timeline.Point {
 
 // summaryParts returns the number of steps, the result of the expectations, and the final
 // fingerprint.
-func (r *Run) summaryParts() []string {
+func (r *PlayedRun) summaryParts() []string {
 	steps := narrate.Phrase("steps", strconv.Itoa(r.Steps))
 	if r.Steps == 1 {
 		steps = narrate.Phrase("step")
@@ -309,7 +309,7 @@ func (r *Run) summaryParts() []string {
 }
 
 // Total summarises the run in one line: "16 steps, 9 of 9 expectations hold".
-func (r *Run) Total() string {
+func (r *PlayedRun) Total() string {
 	all := r.summaryParts()
 	return strings.Join(all[:len(all)-1], ", ")
 }

@@ -8,13 +8,13 @@ import (
 )
 
 // FinishRequests gives the second run steps of its own, if adapt.FinishRequests does.
-func (c *Comparison) FinishRequests(protocols script.Registry) {
+func (c *SideBySide) FinishRequests(protocols script.Registry) {
 	c.adapted = adapt.FinishRequests(c.host.Run().Session, c.second, protocols)
 	c.view.Title[1] = c.second.Title
 }
 
 // mirrorOnAdapted returns the counterpart of p in the adapted run, which repeats the steps that leave the script.
-func (c *Comparison) mirrorOnAdapted(p *timeline.Point) timeline.Beat {
+func (c *SideBySide) mirrorOnAdapted(p *timeline.Point) timeline.Beat {
 	beat, isKnown := c.mirrored[p]
 	if isKnown {
 		return beat
@@ -33,7 +33,7 @@ func (c *Comparison) mirrorOnAdapted(p *timeline.Point) timeline.Beat {
 
 // repeatStep takes p's step in the adapted run. A client's answer may need more replies there than the first run has
 // delivered, so the messages between servers arrive first, as far as necessary.
-func (c *Comparison) repeatStep(p *timeline.Point) error {
+func (c *SideBySide) repeatStep(p *timeline.Point) error {
 	start := c.adapted.Cursor()
 	isForClient := func(to engine.NodeID) bool { return start.State().System().Role(to).Client }
 

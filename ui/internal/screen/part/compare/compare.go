@@ -1,5 +1,5 @@
 // Package compare shows a second run beside the one on the run screen and steps both together. It
-// is a runview.Comparison: the first run leads, and keeps all keys that the comparison does not take.
+// is a runview.ComparisonMode: the first run leads, and keeps all keys that the comparison does not take.
 package compare
 
 import (
@@ -34,11 +34,11 @@ type Host interface {
 	Retreat() tea.Cmd
 }
 
-// Comparison is two runs side by side.
-type Comparison struct {
+// SideBySide is two runs side by side.
+type SideBySide struct {
 	host   Host
 	second *session.SecondRun
-	view   pane.Comparison
+	view   pane.ComparisonView
 	viewAt *timeline.Point // the first run's point that view was computed for
 
 	adapted  *timeline.Timeline                // the second run's, if FinishRequests has given it steps; else nil
@@ -57,18 +57,18 @@ type Comparison struct {
 	endings   *endingPair // nil unless the runs are the two endings of a lecture
 }
 
-var _ runview.KeyedComparison = (*Comparison)(nil)
+var _ runview.KeyedComparisonMode = (*SideBySide)(nil)
 
 // New returns a comparison of the host's run with a second one.
-func New(host Host, second *session.SecondRun) *Comparison {
-	c := &Comparison{host: host, second: second, dismissed: map[*script.Entry]bool{}, mirrored: map[*timeline.Point]timeline.Beat{}}
+func New(host Host, second *session.SecondRun) *SideBySide {
+	c := &SideBySide{host: host, second: second, dismissed: map[*script.Entry]bool{}, mirrored: map[*timeline.Point]timeline.Beat{}}
 	c.view.Title = [2]string{host.Run().View.Title, second.Title}
 	return c
 }
 
 // NewIndistinguishable returns a comparison, in fog, of the current state with one that a node
 // cannot tell from it. The description says how the two differ.
-func NewIndistinguishable(host Host, second *session.SecondRun, node engine.NodeID, description string) *Comparison {
+func NewIndistinguishable(host Host, second *session.SecondRun, node engine.NodeID, description string) *SideBySide {
 	c := New(host, second)
 	c.inFog, c.validAt = true, host.Run().Timeline.Cursor()
 	c.view.Title[0], c.view.Node, c.view.TwinResult = "this state", node, description
@@ -76,17 +76,17 @@ func NewIndistinguishable(host Host, second *session.SecondRun, node engine.Node
 }
 
 // NewPinned returns a presenter's comparison, which applies only to the current point.
-func NewPinned(host Host, p *runview.Pairing) *Comparison {
+func NewPinned(host Host, p *runview.Pairing) *SideBySide {
 	c := New(host, p.Second)
 	c.pinned, c.pinnedAt = p, host.Run().Timeline.Cursor()
 	return c
 }
 
 // IsPinned reports whether the comparison is a presenter's.
-func (c *Comparison) IsPinned() bool { return c.pinned != nil }
+func (c *SideBySide) IsPinned() bool { return c.pinned != nil }
 
 // Pairing returns what the comparison shows.
-func (c *Comparison) Pairing() *runview.Pairing {
+func (c *SideBySide) Pairing() *runview.Pairing {
 	c.updateView()
 	v := &c.view
 	p := &runview.Pairing{Second: c.second, Right: v.View[1].Point, Moment: v.Moment, Moments: v.Moments, Question: v.Question}
@@ -97,19 +97,19 @@ func (c *Comparison) Pairing() *runview.Pairing {
 }
 
 // InFog reports whether both sides show only what one node can know.
-func (c *Comparison) InFog() bool { return c.inFog }
+func (c *SideBySide) InFog() bool { return c.inFog }
 
 // IsInSecondPicture reports whether a cell was in the second run's picture in the last frame.
-func (c *Comparison) IsInSecondPicture(x, y int) bool { return c.secondPicture.Contains(x, y) }
+func (c *SideBySide) IsInSecondPicture(x, y int) bool { return c.secondPicture.Contains(x, y) }
 
 // IsStale reports whether the first run has left the only point that the comparison applies to.
-func (c *Comparison) IsStale() bool {
+func (c *SideBySide) IsStale() bool {
 	at := cmp.Or(c.validAt, c.pinnedAt)
 	return at != nil && at != c.host.Run().Timeline.Cursor()
 }
 
 // Keys returns the keys that act differently in a comparison.
-func (c *Comparison) Keys() (own, clicker keymap.Table) {
+func (c *SideBySide) Keys() (own, clicker keymap.Table) {
 	key := func(m move, stepFirst keymap.Handler) keymap.Handler {
 		return func() tea.Cmd { return c.stepBoth(m, stepFirst) }
 	}
@@ -134,7 +134,7 @@ func (c *Comparison) Keys() (own, clicker keymap.Table) {
 
 // toggleFog toggles the fog over two indistinguishable states. Any other comparison gives way to
 // the ordinary fog.
-func (c *Comparison) toggleFog() tea.Cmd {
+func (c *SideBySide) toggleFog() tea.Cmd {
 	if c.validAt == nil {
 		return c.host.ToggleFog()
 	}

@@ -21,7 +21,7 @@ import (
 
 // updateView brings both sides up to date with the first run's view. It compares the runs again
 // only if one has moved.
-func (c *Comparison) updateView() {
+func (c *SideBySide) updateView() {
 	r := c.host.Run()
 	r.Refresh()
 	if c.viewAt != r.View.Point {
@@ -49,7 +49,7 @@ func (c *Comparison) updateView() {
 }
 
 // placeSecond returns beat with the point at which the second run is shown, and sets the moment.
-func (c *Comparison) placeSecond(beat timeline.Beat) *timeline.Beat {
+func (c *SideBySide) placeSecond(beat timeline.Beat) *timeline.Beat {
 	p, moment := c.locateSecond()
 	c.view.Moment, c.view.Moments = moment+1, len(c.second.Moments)
 	switch {
@@ -68,7 +68,7 @@ func (c *Comparison) placeSecond(beat timeline.Beat) *timeline.Beat {
 
 // showBeat builds the second run's view for a pair of points, with their differences and the question
 // that both are asked. Two scripts are asked only at their shared moments.
-func (c *Comparison) showBeat(beat *timeline.Beat) {
+func (c *SideBySide) showBeat(beat *timeline.Beat) {
 	v := &c.host.Run().View
 	beat = c.placeSecond(*beat)
 	p := beat.Right
@@ -106,12 +106,12 @@ func (c *Comparison) showBeat(beat *timeline.Beat) {
 	case (c.view.Moments == 0 && !isSame) || (c.isAtMoment() && !c.currentPause().narrating):
 		c.view.Contrast = c.contrast(p)
 	default:
-		c.view.Contrast = narrate.Comparison{}
+		c.view.Contrast = narrate.AnswerPair{}
 	}
 }
 
 // contrast returns what the first run at its cursor and the second at p answer differently.
-func (c *Comparison) contrast(p *timeline.Point) narrate.Comparison {
+func (c *SideBySide) contrast(p *timeline.Point) narrate.AnswerPair {
 	if c.view.View[1].Cache == nil {
 		c.updateView()
 	}
@@ -120,18 +120,18 @@ func (c *Comparison) contrast(p *timeline.Point) narrate.Comparison {
 }
 
 // ArrangePresenter gives all rows to the two runs.
-func (c *Comparison) ArrangePresenter(f *runview.Frame, rows int) {
+func (c *SideBySide) ArrangePresenter(f *runview.Frame, rows int) {
 	f.Layout.Main = canvas.Rect{W: f.W, H: rows}
 }
 
 // DrawPresenter draws only the two runs.
-func (c *Comparison) DrawPresenter(f *runview.Frame) {
+func (c *SideBySide) DrawPresenter(f *runview.Frame) {
 	c.updateView()
 	c.drawRuns(f)
 }
 
 // ArrangePanes places the two runs and, in a large window, the timeline and the choices of the first.
-func (c *Comparison) ArrangePanes(f *runview.Frame) {
+func (c *SideBySide) ArrangePanes(f *runview.Frame) {
 	l := f.Layout
 	rows := l.BodyRows()
 	if l.Boxed && !c.inFog && !f.Zoomed { // both would show what the node cannot know
@@ -145,7 +145,7 @@ func (c *Comparison) ArrangePanes(f *runview.Frame) {
 }
 
 // DrawPanes draws the two runs, and the first run's next steps and timeline if ArrangePanes has made room for them.
-func (c *Comparison) DrawPanes(f *runview.Frame) {
+func (c *SideBySide) DrawPanes(f *runview.Frame) {
 	c.updateView()
 	l, v := f.Layout, f.View
 	f.DrawPane(l.Choices, pane.NextTitle(v)+" in this run", v.Focus == pane.OnNext, pane.DrawNextSteps)
@@ -162,7 +162,7 @@ const (
 
 // drawRuns draws the two compared runs in the main area of the screen. Usually each run gets a title, a text and a
 // picture of its state at the cursor. Zooming replaces them with a list of all differences, unless a question is open.
-func (c *Comparison) drawRuns(f *runview.Frame) {
+func (c *SideBySide) drawRuns(f *runview.Frame) {
 	area := f.Layout.Main
 	c.secondPicture = canvas.Rect{} // for mouse clicks; set again if that picture is drawn
 	if f.Zoomed && c.view.Question == nil {
@@ -184,7 +184,7 @@ func (c *Comparison) drawRuns(f *runview.Frame) {
 
 // drawAllDifferences lists how the runs differ. The list normally begins with the step at which they diverged. On a
 // projector, or if the list will be cut off, the present differences go first because they matter more.
-func (c *Comparison) drawAllDifferences(f *runview.Frame, r canvas.Rect) {
+func (c *SideBySide) drawAllDifferences(f *runview.Frame, r canvas.Rect) {
 	const padding = 2
 	overflows := func() bool { return pane.DifferencesHeight(&c.view, r.W-padding) > r.H }
 
@@ -196,7 +196,7 @@ func (c *Comparison) drawAllDifferences(f *runview.Frame, r canvas.Rect) {
 }
 
 // drawRunsAtCursor draws the text of the current step in r, and the pictures of both runs in the remaining space.
-func (c *Comparison) drawRunsAtCursor(f *runview.Frame, r canvas.Rect, kind pictureKind) {
+func (c *SideBySide) drawRunsAtCursor(f *runview.Frame, r canvas.Rect, kind pictureKind) {
 	titles, pictures := c.drawStepText(f, r, kind)
 
 	// Until the runs differ, only the first is shown. A list of differences would be empty, so draw its network.
@@ -211,7 +211,7 @@ func (c *Comparison) drawRunsAtCursor(f *runview.Frame, r canvas.Rect, kind pict
 
 // drawStepText draws the text of the current step in r. It returns the space left for each run's title and picture,
 // in window coordinates.
-func (c *Comparison) drawStepText(f *runview.Frame, r canvas.Rect, kind pictureKind) (titles, pictures [2]canvas.Rect) {
+func (c *SideBySide) drawStepText(f *runview.Frame, r canvas.Rect, kind pictureKind) (titles, pictures [2]canvas.Rect) {
 	view := c.viewFor(f, kind)
 	clickable := f.Canvas.In(r).WithTarget(runview.NarrationTarget{})
 	titles, pictures = view.DrawText(clickable, fitsSideBySide(kind, r))
@@ -225,7 +225,7 @@ func (c *Comparison) drawStepText(f *runview.Frame, r canvas.Rect, kind pictureK
 
 // drawPictures draws the title and the picture of each run in the given rectangles. It skips a run whose title
 // has no room.
-func (c *Comparison) drawPictures(f *runview.Frame, kind pictureKind, titles, pictures [2]canvas.Rect) {
+func (c *SideBySide) drawPictures(f *runview.Frame, kind pictureKind, titles, pictures [2]canvas.Rect) {
 	showsWholeState := !c.inFog // and not one node's local view
 	switch {
 	case kind == stateGrids && showsWholeState:
@@ -242,14 +242,14 @@ func (c *Comparison) drawPictures(f *runview.Frame, kind pictureKind, titles, pi
 }
 
 // matchGridScales gives the state grids of both runs the same scale. area is the space for one grid.
-func (c *Comparison) matchGridScales(area canvas.Rect) {
+func (c *SideBySide) matchGridScales(area canvas.Rect) {
 	const padding = 2
 	pane.MatchRulers(&c.view.View, area.W-padding, area.H)
 }
 
 // drawDifferenceLists lists the parts of the state that differ between the runs, with each run's values in its own
 // area. Both lists are drawn at once, so that their rows line up.
-func (c *Comparison) drawDifferenceLists(f *runview.Frame, areas [2]canvas.Rect) {
+func (c *SideBySide) drawDifferenceLists(f *runview.Frame, areas [2]canvas.Rect) {
 	first, second := &c.view.View[0], &c.view.View[1]
 	rows := listDiffering(&first.Diff.Difference, [2]*engine.World{first.World, second.World})
 
@@ -260,7 +260,7 @@ func (c *Comparison) drawDifferenceLists(f *runview.Frame, areas [2]canvas.Rect)
 
 // viewFor returns a copy of the comparison's view that reserves enough rows for the given kind of picture. For
 // histories, it also orders the two runs and removes redundant text.
-func (c *Comparison) viewFor(f *runview.Frame, kind pictureKind) pane.Comparison {
+func (c *SideBySide) viewFor(f *runview.Frame, kind pictureKind) pane.ComparisonView {
 	view := c.view
 	switch kind {
 	case differences:
@@ -274,7 +274,7 @@ func (c *Comparison) viewFor(f *runview.Frame, kind pictureKind) pane.Comparison
 		view.PictureRows = layout.MinHistoryRows + verdictRows
 
 		if c.historiesShowDifference(f) {
-			var noQuestion narrate.Comparison
+			var noQuestion narrate.AnswerPair
 			view.Contrast = noQuestion // a question such as "Is pear decided?" would repeat the histories' verdicts
 		}
 	}
@@ -284,7 +284,7 @@ func (c *Comparison) viewFor(f *runview.Frame, kind pictureKind) pane.Comparison
 // historiesShowDifference reports whether the two history charts make the difference between the runs plain without
 // further text. They do if the runs take the same steps, so that the charts can be compared directly, or if one
 // chart shows a violation.
-func (c *Comparison) historiesShowDifference(f *runview.Frame) bool {
+func (c *SideBySide) historiesShowDifference(f *runview.Frame) bool {
 	syncPoints := c.view.Moments // only runs with different steps need points at which to line up
 	takeSameSteps := syncPoints == 0
 	return takeSameSteps || c.showsViolation(f)
@@ -305,7 +305,7 @@ func fitsSideBySide(kind pictureKind, r canvas.Rect) bool {
 
 // shouldDrawOutcome reports whether to draw the outcome page, which shows how both runs would end, in place of
 // their pictures at the cursor. kind is the kind of picture that the page would replace.
-func (c *Comparison) shouldDrawOutcome(f *runview.Frame, kind pictureKind) bool {
+func (c *SideBySide) shouldDrawOutcome(f *runview.Frame, kind pictureKind) bool {
 	if !c.hasReachedOutcome() {
 		return false
 	}
@@ -320,7 +320,7 @@ func (c *Comparison) shouldDrawOutcome(f *runview.Frame, kind pictureKind) bool 
 }
 
 // drawTitledPictures draws the pictures of both runs side by side in r, each under its run's name.
-func (c *Comparison) drawTitledPictures(f *runview.Frame, r canvas.Rect, kind pictureKind) {
+func (c *SideBySide) drawTitledPictures(f *runview.Frame, r canvas.Rect, kind pictureKind) {
 	const gap, titleRows = 2, 1
 	width := r.W/2 - gap/2
 	leftEdges := [2]int{r.X, r.X + r.W - width}
@@ -353,12 +353,12 @@ const (
 )
 
 // HasHistories reports whether both runs have the same kind of history, and may show it.
-func (c *Comparison) HasHistories() bool {
+func (c *SideBySide) HasHistories() bool {
 	own := c.host.Run().Histories()
 	return own != nil && c.validAt == nil && slices.Equal(own, history.Names(c.secondStart().System()))
 }
 
-func (c *Comparison) secondStart() *engine.World {
+func (c *SideBySide) secondStart() *engine.World {
 	if c.second.Points != nil {
 		return c.second.Points[0].State()
 	}
@@ -373,7 +373,7 @@ func countFlaws(start *engine.World) int {
 
 // choosePictures returns the pictures for the area r. Two runs of the same nodes whose networks do not fit
 // side by side show what differs.
-func (c *Comparison) choosePictures(f *runview.Frame, r canvas.Rect) pictureKind {
+func (c *SideBySide) choosePictures(f *runview.Frame, r canvas.Rect) pictureKind {
 	left, right := c.view.View[0].World.System(), c.view.View[1].World.System()
 	hasSameNodes := left.Protocol().Name == right.Protocol().Name && slices.Equal(left.NodeNames(), right.NodeNames())
 	switch kind := picture.Choose(f.Grid, c.view.View[0].Point, c.view.View[1].Point); {
@@ -391,7 +391,7 @@ func (c *Comparison) choosePictures(f *runview.Frame, r canvas.Rect) pictureKind
 }
 
 // historyView returns what the history of run i shows. Once the runs differ, only that is coloured.
-func (c *Comparison) historyView(f *runview.Frame, i int) history.View {
+func (c *SideBySide) historyView(f *runview.Frame, i int) history.View {
 	name := f.History
 	if name == "" && c.endings != nil {
 		name = c.endings.history
@@ -406,7 +406,7 @@ func (c *Comparison) historyView(f *runview.Frame, i int) history.View {
 	return view
 }
 
-func (c *Comparison) showsViolation(f *runview.Frame) bool {
+func (c *SideBySide) showsViolation(f *runview.Frame) bool {
 	return f.Run.HistoryPicture(c.historyView(f, 0)).IsViolation() || f.Run.HistoryPicture(c.historyView(f, 1)).IsViolation()
 }
 
@@ -414,7 +414,7 @@ func (c *Comparison) showsViolation(f *runview.Frame) bool {
 const minRingHeight = 11
 
 // drawRun draws the picture of run i, and its title on a rule with its standing condition.
-func (c *Comparison) drawRun(f *runview.Frame, i int, kind pictureKind, title, picture canvas.Rect) {
+func (c *SideBySide) drawRun(f *runview.Frame, i int, kind pictureKind, title, picture canvas.Rect) {
 	v, rule := c.view.View[i], f.Canvas.In(title)
 	if c.inFog {
 		v.LocalView = &pane.LocalView{Node: v.Node}
@@ -461,7 +461,7 @@ func drawRule(f *runview.Frame, r canvas.Rect, name string, room int) (end int) 
 }
 
 // networkView returns what the network of a run shows. Two endings differ in nearly everything, so they mark no difference.
-func (c *Comparison) networkView(f *runview.Frame, v *pane.View) *network.View {
+func (c *SideBySide) networkView(f *runview.Frame, v *pane.View) *network.View {
 	view := f.Run.NetworkView(v)
 	if c.endings != nil {
 		view.Compared = nil
@@ -470,7 +470,7 @@ func (c *Comparison) networkView(f *runview.Frame, v *pane.View) *network.View {
 }
 
 // fitTitle returns the title of run i. If that is wider than w, the run is named after its settings.
-func (c *Comparison) fitTitle(i, w int) string {
+func (c *SideBySide) fitTitle(i, w int) string {
 	view := c.view
 	if textwidth.Cells(view.SideTitle(i)) > w && (c.second.Points == nil || c.adapted != nil) && c.validAt == nil {
 		view.Title = [2]string{cmp.Or(narrate.DescribeAlterations(view.View[0].World.System()), view.Title[0]),
@@ -479,7 +479,7 @@ func (c *Comparison) fitTitle(i, w int) string {
 	return view.SideTitle(i)
 }
 
-func (c *Comparison) networkOf(i int) *network.Network {
+func (c *SideBySide) networkOf(i int) *network.Network {
 	if i == 0 {
 		return c.host.Run().Network()
 	}

@@ -35,7 +35,7 @@ type endingPair struct {
 
 // NewEndings returns the contrast of two endings, given in order. The host's cursor is at the end of one, and other is
 // the other one. The contrast applies only to that point.
-func NewEndings(host Host, other *session.SecondRun, endings [2]Ending) *Comparison {
+func NewEndings(host Host, other *session.SecondRun, endings [2]Ending) *SideBySide {
 	own := 0
 	if endings[1].Last == host.Run().Timeline.Cursor().ID() {
 		own = 1
@@ -49,7 +49,7 @@ func NewEndings(host Host, other *session.SecondRun, endings [2]Ending) *Compari
 }
 
 // EndingTitles returns the titles of the host's run and of the second, or nil unless they are a lecture's two endings.
-func (c *Comparison) EndingTitles() []string {
+func (c *SideBySide) EndingTitles() []string {
 	if c.endings == nil {
 		return nil
 	}
@@ -57,7 +57,7 @@ func (c *Comparison) EndingTitles() []string {
 }
 
 // EndingSentences returns the title and the note of each ending, in order, for a screen reader.
-func (c *Comparison) EndingSentences() (sentences []string) {
+func (c *SideBySide) EndingSentences() (sentences []string) {
 	if c.endings == nil {
 		return nil
 	}
@@ -68,7 +68,7 @@ func (c *Comparison) EndingSentences() (sentences []string) {
 }
 
 // leftToRight returns the indexes of the runs in the order in which a summary slide shows them.
-func (c *Comparison) leftToRight() [2]int {
+func (c *SideBySide) leftToRight() [2]int {
 	if c.endings != nil && c.endings.isMirrored {
 		return [2]int{1, 0}
 	}
@@ -77,7 +77,7 @@ func (c *Comparison) leftToRight() [2]int {
 
 // chooseWholeEnding returns the index of the run whose history gets the whole width, because it would lose the vectors or ballots
 // that decide in one side. It returns -1 if both pictures fit, or the runs are no endings.
-func (c *Comparison) chooseWholeEnding(f *runview.Frame, kind pictureKind, side canvas.Rect, width int) int {
+func (c *SideBySide) chooseWholeEnding(f *runview.Frame, kind pictureKind, side canvas.Rect, width int) int {
 	if c.endings == nil || kind != histories {
 		return -1
 	}
@@ -92,7 +92,7 @@ func (c *Comparison) chooseWholeEnding(f *runview.Frame, kind pictureKind, side 
 }
 
 // drawWholeEnding tells both outcomes side by side in r, and draws the history of the run whole below them.
-func (c *Comparison) drawWholeEnding(f *runview.Frame, whole int, titles, sides [2]canvas.Rect, r canvas.Rect) {
+func (c *SideBySide) drawWholeEnding(f *runview.Frame, whole int, titles, sides [2]canvas.Rect, r canvas.Rect) {
 	endings := c.endings.runs
 	for i, e := range endings {
 		endings[i].Note = strings.TrimSpace(e.Outcome + "\n" + e.Note)
@@ -112,7 +112,7 @@ func (c *Comparison) drawWholeEnding(f *runview.Frame, whole int, titles, sides 
 
 // drawEndingNotes draws the note of each ending at the top of its side, and returns the areas below them. The pictures
 // stay level with each other, and keep two thirds of the rows.
-func (c *Comparison) drawEndingNotes(f *runview.Frame, sides [2]canvas.Rect, endings [2]Ending) [2]canvas.Rect {
+func (c *SideBySide) drawEndingNotes(f *runview.Frame, sides [2]canvas.Rect, endings [2]Ending) [2]canvas.Rect {
 	rows := 0
 	for i, side := range sides {
 		area := f.Padded(side)

@@ -20,7 +20,7 @@ func (o *Outcome) Exhibit(f *runview.Frame) *exhibit.Exhibit {
 }
 
 // Exhibit returns a titled picture of each run, for an export or a live lecture.
-func (c *Comparison) Exhibit(f *runview.Frame) *exhibit.Exhibit {
+func (c *SideBySide) Exhibit(f *runview.Frame) *exhibit.Exhibit {
 	c.updateView()
 	pictureType := c.choosePictures(f, f.Layout.Main)
 	if c.shouldDrawOutcome(f, pictureType) {
@@ -47,11 +47,11 @@ func (c *Comparison) Exhibit(f *runview.Frame) *exhibit.Exhibit {
 }
 
 // searchResult returns the model checker's report if it has found the second run, and otherwise "".
-func (c *Comparison) searchResult() string { return c.view.TwinResult }
+func (c *SideBySide) searchResult() string { return c.view.TwinResult }
 
 // panelCaption returns the text below the exported picture of run i. It is the run's answer to the question
 // that contrasts the two runs. Without such a question, it describes the step that led to the given point.
-func (c *Comparison) panelCaption(i int, at *timeline.Point, contrast narrate.Comparison) string {
+func (c *SideBySide) panelCaption(i int, at *timeline.Point, contrast narrate.AnswerPair) string {
 	if c.inFog { // in one node's local view, any text would reveal more than that node knows
 		return ""
 	}
@@ -68,7 +68,7 @@ func (c *Comparison) panelCaption(i int, at *timeline.Point, contrast narrate.Co
 
 // describeRun returns the picture of run i for an export. Where the screen lists differences for lack of room,
 // the export has the network.
-func (c *Comparison) describeRun(f *runview.Frame, i int, kind pictureKind) exhibit.Panel {
+func (c *SideBySide) describeRun(f *runview.Frame, i int, kind pictureKind) exhibit.Panel {
 	v := c.view.View[i]
 	v.Rows = nil // an export offers no next steps
 

@@ -20,20 +20,20 @@ import (
 // Outcome shows two runs that have been played out, under the headline that compares them. It has a cursor
 // of its own, so the user's run stays where it is.
 type Outcome struct {
-	runs *whatif.Comparison
+	runs *whatif.ComparedRuns
 	at   *timeline.Point // the point of the user's run that it was made for
 	step int             // an index into runs.Steps
 
 	page *history.Picture // of the step, or nil
 }
 
-var _ runview.KeyedComparison = (*Outcome)(nil)
+var _ runview.KeyedComparisonMode = (*Outcome)(nil)
 
 // ListLevels returns the consistency levels that the compared requests name.
 func (o *Outcome) ListLevels() []string { return o.runs.ListLevels() }
 
 // NewOutcome returns the view of a comparison, at the end of both runs.
-func NewOutcome(runs *whatif.Comparison, at *timeline.Point) *Outcome {
+func NewOutcome(runs *whatif.ComparedRuns, at *timeline.Point) *Outcome {
 	return &Outcome{runs: runs, at: at, step: len(runs.Steps) - 1}
 }
 

@@ -12,7 +12,7 @@ import (
 
 // currentQuestion returns the question to show: the open one, or else an answered one that the user
 // has not moved on from.
-func (c *Comparison) currentQuestion() *script.Entry {
+func (c *SideBySide) currentQuestion() *script.Entry {
 	r := c.host.Run()
 	if c.validAt != nil || (c.pinned != nil && c.pinned.Question == nil) {
 		return nil
@@ -30,7 +30,7 @@ func (c *Comparison) currentQuestion() *script.Entry {
 
 // stepText handles a move forward that shows other text at the same step, and reports whether there
 // was any: a question, its answer, or the comparison of a moment that narration or a question has hidden.
-func (c *Comparison) stepText(m move) bool {
+func (c *SideBySide) stepText(m move) bool {
 	r := c.host.Run()
 	if r.Lesson.OpenDeferredQuestion() || (m == nextClick && r.Lesson.HasOpenQuestion() && c.host.RevealAnswer()) {
 		return true
@@ -53,7 +53,7 @@ func (c *Comparison) stepText(m move) bool {
 }
 
 // askSecond asks the next question at the second run's point, and reports whether there is one.
-func (c *Comparison) askSecond() bool {
+func (c *SideBySide) askSecond() bool {
 	p, _ := c.locateSecond()
 	for _, q := range c.second.Questions {
 		if p != nil && q.Step == p.Step && !c.dismissed[q.Entry] {

@@ -35,7 +35,7 @@ type pause struct {
 }
 
 // currentPause returns the pause at the first run's cursor.
-func (c *Comparison) currentPause() *pause {
+func (c *SideBySide) currentPause() *pause {
 	if here := c.host.Run().Timeline.Cursor(); c.pause.at != here {
 		c.pause = pause{at: here}
 	}
@@ -44,7 +44,7 @@ func (c *Comparison) currentPause() *pause {
 
 // locateSecond returns the second run's point and the index of the current moment, or nil and -1 if
 // the runs are not aligned at moments here.
-func (c *Comparison) locateSecond() (p *timeline.Point, moment int) {
+func (c *SideBySide) locateSecond() (p *timeline.Point, moment int) {
 	p, moment = c.second.LocateInMoments(c.host.Run().Timeline.Cursor())
 	if moment < 0 {
 		return nil, -1
@@ -53,14 +53,14 @@ func (c *Comparison) locateSecond() (p *timeline.Point, moment int) {
 }
 
 // isAtMoment reports whether both runs have arrived at a shared moment.
-func (c *Comparison) isAtMoment() bool {
+func (c *SideBySide) isAtMoment() bool {
 	p, moment := c.locateSecond()
 	return moment >= 0 && c.second.Moments[moment].At == [2]int{c.host.Run().Timeline.Cursor().Step, p.Step}
 }
 
 // stepBoth makes a move in two aligned scripts. At the end of the first run it moves the second
 // alone. Otherwise it calls stepFirst, and the second run follows.
-func (c *Comparison) stepBoth(m move, stepFirst keymap.Handler) tea.Cmd {
+func (c *SideBySide) stepBoth(m move, stepFirst keymap.Handler) tea.Cmd {
 	if c.pinned != nil {
 		return stepFirst()
 	}
@@ -85,7 +85,7 @@ func (c *Comparison) stepBoth(m move, stepFirst keymap.Handler) tea.Cmd {
 }
 
 // hasWhatIfStep reports whether the script goes on after a fault of the user.
-func (c *Comparison) hasWhatIfStep() bool {
+func (c *SideBySide) hasWhatIfStep() bool {
 	r := c.host.Run()
 	_, ok := r.NextChoice()
 	return ok && r.IsInWhatIf()
@@ -93,7 +93,7 @@ func (c *Comparison) hasWhatIfStep() bool {
 
 // moveForward takes a step in both runs or, for nextMoment, steps up to the next moment or question.
 // It reports whether it took any.
-func (c *Comparison) moveForward(m move) (moved bool) {
+func (c *SideBySide) moveForward(m move) (moved bool) {
 	r := c.host.Run()
 	for c.takeStep() {
 		moved = true
@@ -115,7 +115,7 @@ func (c *Comparison) moveForward(m move) (moved bool) {
 }
 
 // takeStep moves each run that does not wait for the other by one step, and reports whether any moved.
-func (c *Comparison) takeStep() bool {
+func (c *SideBySide) takeStep() bool {
 	r, now := c.host.Run(), c.currentPause()
 	from := r.Timeline.Cursor()
 	shown, moment := c.locateSecond()
@@ -136,7 +136,7 @@ func (c *Comparison) takeStep() bool {
 }
 
 // hasNarration reports whether either script has narration at its current point.
-func (c *Comparison) hasNarration() bool {
+func (c *SideBySide) hasNarration() bool {
 	r := c.host.Run()
 	p, _ := c.locateSecond()
 	entries := slices.Concat(r.Lesson.VisibleEntries(), c.second.Narration(p, r.Lesson.Answers))
@@ -145,7 +145,7 @@ func (c *Comparison) hasNarration() bool {
 
 // moveBack returns to the previous moment or, for previousStep, undoes a step that only the second run
 // took. It reports whether it did.
-func (c *Comparison) moveBack(m move) bool {
+func (c *SideBySide) moveBack(m move) bool {
 	here := c.host.Run().Timeline.Cursor()
 	shown, moment := c.locateSecond()
 	if moment < 0 || here.Parent == nil {
@@ -169,7 +169,7 @@ func (c *Comparison) moveBack(m move) bool {
 }
 
 // seekFirst moves the first run to a step, playing its script as far as necessary.
-func (c *Comparison) seekFirst(step int) {
+func (c *SideBySide) seekFirst(step int) {
 	r := c.host.Run()
 	if step < len(r.Timeline.Line()) {
 		r.Seek(step)
@@ -186,7 +186,7 @@ func (c *Comparison) seekFirst(step int) {
 
 // stepSecondAlone moves within the part of the second run that is longer than the first, and
 // reports whether it could.
-func (c *Comparison) stepSecondAlone(by int) bool {
+func (c *SideBySide) stepSecondAlone(by int) bool {
 	point, steps := c.host.Run().View.Point, c.second.Points
 	beat := *c.second.Pairs.At(point)
 	from, beyond := slices.Index(steps, beat.Right), c.view.ExtraSteps+by
@@ -202,7 +202,7 @@ func (c *Comparison) stepSecondAlone(by int) bool {
 // endsWithPendingRequest reports whether the comparison has run out of steps while a client of the second run still
 // waits for a response. That can happen when the second run repeats the first one's steps under other settings:
 // with a larger quorum, for example, it needs more replies than the first run has delivered.
-func (c *Comparison) endsWithPendingRequest() bool {
+func (c *SideBySide) endsWithPendingRequest() bool {
 	first := c.host.Run()
 	secondState := c.view.Beat.Right.State()
 
@@ -230,7 +230,7 @@ func (c *Comparison) endsWithPendingRequest() bool {
 
 // hasReachedOutcome reports whether the user has arrived at the outcome page. That page follows the last step of a
 // comparison that ends with a pending request, and shows how both runs would end.
-func (c *Comparison) hasReachedOutcome() bool {
+func (c *SideBySide) hasReachedOutcome() bool {
 	if !c.endsWithPendingRequest() {
 		return false
 	}
@@ -247,14 +247,14 @@ func (c *Comparison) hasReachedOutcome() bool {
 
 // stepToOutcome tries to move from the last step to the page that shows how both runs would end, or back from that
 // page if by is negative. It reports whether the page has opened or closed as a result.
-func (c *Comparison) stepToOutcome(by int) bool {
+func (c *SideBySide) stepToOutcome(by int) bool {
 	wasOpen := c.hasReachedOutcome()
 	c.currentPause().hasSteppedPastEnd = by > 0
 	return c.hasReachedOutcome() != wasOpen
 }
 
 // currentOutcome returns both runs played out from the first one's cursor.
-func (c *Comparison) currentOutcome() *Outcome {
+func (c *SideBySide) currentOutcome() *Outcome {
 	r, now := c.host.Run(), c.currentPause()
 	if now.outcome == nil {
 		start := c.second.Pairs.At(r.Timeline.Start()).Right

@@ -30,7 +30,7 @@ func (f *Follower) mirrorComparison() error {
 		Right:    second.Points[len(second.Points)-1],
 		Moment:   b.Moment,
 		Moments:  b.Moments,
-		Contrast: narrate.Comparison{Question: narrate.Clean(b.Contrast)},
+		Contrast: narrate.AnswerPair{Question: narrate.Clean(b.Contrast)},
 	}
 	for i := range p.Contrast.Answers {
 		p.Contrast.Answers[i].Word, p.Contrast.Answers[i].Why = narrate.Clean(b.Words[i]), narrate.Clean(b.Reasons[i])

@@ -8,9 +8,9 @@ import (
 	"synod/ui/internal/widget/layout"
 )
 
-// Comparison draws a run and another in place of the frame. The run
+// ComparisonMode draws a run and another in place of the frame. The run
 // screen keeps its keys and its mouse handling, and draws the header and the status bar.
-type Comparison interface {
+type ComparisonMode interface {
 	// ArrangePanes sets the rectangles between the header and the bar of f.Layout, and DrawPanes draws in them.
 	ArrangePanes(f *Frame)
 	DrawPanes(f *Frame)
@@ -21,9 +21,9 @@ type Comparison interface {
 	Exhibit(f *Frame) *exhibit.Exhibit
 }
 
-// KeyedComparison is a Comparison with keys of its own, which take precedence over those of the run screen.
-type KeyedComparison interface {
-	Comparison
+// KeyedComparisonMode is a ComparisonMode with keys of its own, which take precedence over those of the run screen.
+type KeyedComparisonMode interface {
+	ComparisonMode
 	// Keys returns its default keys, and those that a presenter's clicker sends.
 	Keys() (own, clicker keymap.Table)
 }
@@ -31,7 +31,7 @@ type KeyedComparison interface {
 // NarrationTarget is the click target of narration that has no rectangle of its own.
 type NarrationTarget struct{}
 
-// Frame is what a Comparison draws with. Canvas and Expand are nil while it arranges.
+// Frame is what a ComparisonMode draws with. Canvas and Expand are nil while it arranges.
 type Frame struct {
 	Canvas   *canvas.Canvas // of the whole window
 	W, H     int

@@ -12,8 +12,8 @@ func (r *Run) MarkSaved() {
 }
 
 // ToSave returns what the run's document needs in order to save it.
-func (r *Run) ToSave() document.Run {
-	return document.Run{History: r.History, Position: r.Journal.SavedPosition(), Snapshot: r.Journal.Snapshot}
+func (r *Run) ToSave() document.RunState {
+	return document.RunState{History: r.History, Position: r.Journal.SavedPosition(), Snapshot: r.Journal.Snapshot}
 }
 
 // Draft returns the run's document with its edits.

@@ -12,8 +12,8 @@ import (
 type Pairing struct {
 	Second          *session.SecondRun
 	Right           *timeline.Point // the point of the second run
-	Moment, Moments int             // see pane.Comparison
+	Moment, Moments int             // see pane.ComparisonView
 
 	Question *script.Entry      // the question of either script that is on the screen, or nil
-	Contrast narrate.Comparison // what the runs answer differently; empty while Question is set
+	Contrast narrate.AnswerPair // what the runs answer differently; empty while Question is set
 }

@@ -100,11 +100,11 @@ const (
 	Concurrent Order = "concurrent"
 )
 
-// Comparison lists the components in which a vector is less, and greater, than another.
-type Comparison struct{ Less, Greater []int }
+// Inequalities lists the components in which a vector is less, and greater, than another.
+type Inequalities struct{ Less, Greater []int }
 
 // Compare compares a with b, component by component.
-func Compare(a, b []int) (c Comparison) {
+func Compare(a, b []int) (c Inequalities) {
 	for i := range a {
 		if a[i] < b[i] {
 			c.Less = append(c.Less, i)
@@ -116,7 +116,7 @@ func Compare(a, b []int) (c Comparison) {
 }
 
 // Order returns the relation of the first vector to the second.
-func (c Comparison) Order() Order {
+func (c Inequalities) Order() Order {
 	switch {
 	case c.Less != nil && c.Greater != nil:
 		return Concurrent

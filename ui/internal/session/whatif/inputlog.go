@@ -37,7 +37,7 @@ type InputLog struct {
 	forecast     forecast
 }
 
-// stepRecord is the account's entry for the step to a point. It is zero for a step of the scheduler.
+// stepRecord is the log's entry for the step to a point. It is zero for a step of the scheduler.
 type stepRecord struct {
 	author        Author
 	isInOpenFile  bool            // the open file has the step; in a recording, its author may still be the user
@@ -45,31 +45,31 @@ type stepRecord struct {
 	queueBefore   []Request       // the requests that waited when the step was taken
 	queue         []Request       // those that wait after it
 	userDelays    []engine.Choice // the deliveries that the user has delayed just before the step
-	startedWhatIf *Run            // the initial state of the what-if that begins with the step, or nil
-	whatIfAfter   *Run            // the state of the what-if after the step, or its final state, or nil
+	startedWhatIf *Runner         // the initial state of the what-if that begins with the step, or nil
+	whatIfAfter   *Runner         // the state of the what-if after the step, or its final state, or nil
 }
 
 // Pending is what has been done at a point since the step to it.
 type Pending struct {
 	Lines      []script.Entry  // the inputs as a recording has them; the next two fields follow from these
 	Delays     []engine.Choice // the deliveries that the user has delayed
-	NewWhatIf  *Run            // the what-if that those delays begin, or nil
+	NewWhatIf  *Runner         // the what-if that those delays begin, or nil
 	LatencyKey string          // see sim.Instructions
 	// LeavesScript is set if the open file's next step does not expect these inputs.
 	LeavesScript bool
 
-	rest *Run // what the script has left, even if nothing has departed from it yet
+	rest *Runner // what the script has left, even if nothing has departed from it yet
 }
 
 // forecast is the result of looking one step ahead in a what-if.
 type forecast struct {
 	from    *timeline.Point
-	whatIf  Run // after the step, or at the end of the script if there is no step
+	whatIf  Runner // after the step, or at the end of the script if there is no step
 	hasStep bool
 }
 
-// NewAccount returns the account of a run that is at the start of its script.
-func NewAccount(start *timeline.Point) *InputLog {
+// NewInputLog returns the log of a run that is at the start of its script.
+func NewInputLog(start *timeline.Point) *InputLog {
 	return &InputLog{
 		steps:        map[*timeline.Point]stepRecord{start: {isInOpenFile: true}},
 		pending:      map[*timeline.Point]Pending{},
@@ -78,12 +78,12 @@ func NewAccount(start *timeline.Point) *InputLog {
 }
 
 // AuthorOf returns who has caused the step to p.
-func (a *InputLog) AuthorOf(p *timeline.Point) Author { return a.steps[p].author }
+func (l *InputLog) AuthorOf(p *timeline.Point) Author { return l.steps[p].author }
 
 // ListDrops returns the steps of a line at which the user has dropped a message.
-func (a *InputLog) ListDrops(line []*timeline.Point) (steps []int) {
-	for _, p := range a.userSteps {
-		if p.Choice.Verb == engine.DropMsg && a.AuthorOf(p) == User && p.On(line) {
+func (l *InputLog) ListDrops(line []*timeline.Point) (steps []int) {
+	for _, p := range l.userSteps {
+		if p.Choice.Verb == engine.DropMsg && l.AuthorOf(p) == User && p.On(line) {
 			steps = append(steps, p.Step)
 		}
 	}
@@ -91,15 +91,15 @@ func (a *InputLog) ListDrops(line []*timeline.Point) (steps []int) {
 }
 
 // InvolvesUser reports whether the user has taken the step to p, or has delayed a message or queued a request before it.
-func (a *InputLog) InvolvesUser(p *timeline.Point) bool {
-	record := a.steps[p]
+func (l *InputLog) InvolvesUser(p *timeline.Point) bool {
+	record := l.steps[p]
 	return record.author == User || slices.ContainsFunc(record.inputs, recfile.IsByUser)
 }
 
 // StatedAuthor returns the author that a recording names for the step to p. It names the user, and the script where a
 // reader could take a fault for the user's.
-func (a *InputLog) StatedAuthor(p *timeline.Point) script.Author {
-	author, isTimed := a.steps[p].author, p.Timing.Timed()
+func (l *InputLog) StatedAuthor(p *timeline.Point) script.Author {
+	author, isTimed := l.steps[p].author, p.Timing.Timed()
 	mayBeFault := isTimed && (p.Choice.Verb == engine.DropMsg || p.Choice.Verb == engine.FireTimer)
 
 	switch {
@@ -112,12 +112,12 @@ func (a *InputLog) StatedAuthor(p *timeline.Point) script.Author {
 }
 
 // EntriesFor returns the lines that a recording has for the step to p: its inputs and the step, with their authors.
-func (a *InputLog) EntriesFor(p *timeline.Point) []script.Entry {
-	record := a.steps[p]
+func (l *InputLog) EntriesFor(p *timeline.Point) []script.Entry {
+	record := l.steps[p]
 	entries := append(recfile.WithoutKind(record.inputs, script.Delay), script.EntriesFor(p)...)
 	for i, e := range entries {
 		if e.Kind == script.Choose {
-			entries[i].Author = a.StatedAuthor(p)
+			entries[i].Author = l.StatedAuthor(p)
 		} else if e.Kind == script.Delay && slices.Contains(record.userDelays, e.Choice) {
 			entries[i].Author = script.You
 		}
@@ -126,32 +126,32 @@ func (a *InputLog) EntriesFor(p *timeline.Point) []script.Entry {
 }
 
 // IsScripted reports whether the step to p has been played from the open scenario or recording.
-func (a *InputLog) IsScripted(p *timeline.Point) bool { return a.steps[p].isInOpenFile }
+func (l *InputLog) IsScripted(p *timeline.Point) bool { return l.steps[p].isInOpenFile }
 
 // RecordPlayedStep is like RecordStep for a step of the open file. A step that the file repeats keeps its author, unless isStated.
-func (a *InputLog) RecordPlayedStep(p *timeline.Point, author Author, isStated bool) (used []script.Entry) {
+func (l *InputLog) RecordPlayedStep(p *timeline.Point, author Author, isStated bool) (used []script.Entry) {
 	// A file may delay a message, jump away, and later take a step from there without the delay. The delay stays
 	// pending, because the file may still end at that point.
-	if setAside := a.pending[p.Parent]; !RecordsDelays(p.Timing, setAside.Delays) {
-		delete(a.pending, p.Parent)
-		defer func() { a.pending[p.Parent] = setAside }()
+	if setAside := l.pending[p.Parent]; !RecordsDelays(p.Timing, setAside.Delays) {
+		delete(l.pending, p.Parent)
+		defer func() { l.pending[p.Parent] = setAside }()
 	}
 
-	record := a.steps[p]
+	record := l.steps[p]
 	if !record.isInOpenFile { // it does not matter whether the user has taken the same step before
 		record = stepRecord{author: author, isInOpenFile: true}
 	} else if isStated {
 		record.author = author
 	}
-	a.deferPlayedKey(p)
-	return a.consumePending(p, record, true)
+	l.deferPlayedKey(p)
+	return l.consumePending(p, record, true)
 }
 
 // ForgetAuthor makes the step to p the scheduler's again, after the user has undone it.
-func (a *InputLog) ForgetAuthor(p *timeline.Point) {
-	record := a.steps[p]
+func (l *InputLog) ForgetAuthor(p *timeline.Point) {
+	record := l.steps[p]
 	record.author = Scheduler
-	a.steps[p] = record
+	l.steps[p] = record
 }
 
 // RecordsDelays reports whether a step's timing lists all the given deliveries as delayed.
@@ -170,27 +170,27 @@ func RecordsDelays(timing timeline.Timing, deliveries []engine.Choice) bool {
 //
 // If staysInWhatIf is set, the record also stores how far a what-if has got, so that the next step can continue it.
 // Otherwise its script is abandoned.
-func (a *InputLog) RecordStep(p *timeline.Point, author Author, staysInWhatIf bool) (used []script.Entry) {
+func (l *InputLog) RecordStep(p *timeline.Point, author Author, staysInWhatIf bool) (used []script.Entry) {
 	// After a rewind, a step may be taken again. A step of the file or of the user keeps its author.
-	record := a.steps[p]
+	record := l.steps[p]
 	if !record.isInOpenFile && record.author != User {
 		record.author = author
 	}
 
 	// Picking a step of the file departs from nothing, and a what-if that the file begins there stays as it is.
 	keepsWhatIf := record.isInOpenFile && (author == User || record.startedWhatIf != nil)
-	if pending := a.pending[p.Parent]; keepsWhatIf && pending.Delays == nil {
+	if pending := l.pending[p.Parent]; keepsWhatIf && pending.Delays == nil {
 		pending.Lines, pending.rest = recfile.WithoutKind(pending.Lines, script.WhatIf), nil
-		a.pending[p.Parent] = pending
+		l.pending[p.Parent] = pending
 	}
-	return a.consumePending(p, record, staysInWhatIf || record.isInOpenFile)
+	return l.consumePending(p, record, staysInWhatIf || record.isInOpenFile)
 }
 
 // consumePending completes the record of the step to p with the inputs that were pending before it, and stores it. It
 // returns those that took effect.
-func (a *InputLog) consumePending(p *timeline.Point, record stepRecord, staysInWhatIf bool) (used []script.Entry) {
-	pending := a.pending[p.Parent]
-	delete(a.pending, p.Parent)
+func (l *InputLog) consumePending(p *timeline.Point, record stepRecord, staysInWhatIf bool) (used []script.Entry) {
+	pending := l.pending[p.Parent]
+	delete(l.pending, p.Parent)
 
 	// A message that is delayed and then delivered at once was never delayed.
 	for _, e := range pending.Lines {
@@ -205,14 +205,14 @@ func (a *InputLog) consumePending(p *timeline.Point, record stepRecord, staysInW
 	}
 
 	record.inputs = recfile.ReplaceInputs(record.inputs, used)
-	record.queueBefore = a.queueAt(p.Parent, used)
+	record.queueBefore = l.queueAt(p.Parent, used)
 	record.queue = queueAfterStep(record.queueBefore, p)
 	record.userDelays = usersDelays(record.inputs)
 	record.startedWhatIf, record.whatIfAfter = nil, nil
 	if staysInWhatIf {
-		record.continueWhatIf(rest, a.steps[p.Parent].whatIfAfter, p)
+		record.continueWhatIf(rest, l.steps[p.Parent].whatIfAfter, p)
 	}
-	a.store(p, record)
+	l.store(p, record)
 	return used
 }
 
@@ -231,7 +231,7 @@ func usersDelays(inputs []script.Entry) (deliveries []engine.Choice) {
 //
 // Only a fault makes a script play on as a what-if. Until there is one, the script merely goes on as it is written,
 // and any other step leaves it.
-func (record *stepRecord) continueWhatIf(rest, ongoing *Run, p *timeline.Point) {
+func (record *stepRecord) continueWhatIf(rest, ongoing *Runner, p *timeline.Point) {
 	isFault := record.userDelays != nil || IsFault(p.Choice, p.Timing.Timed()) || (record.author == User && delay.IsRelease(p))
 	precedesFault := p.Choice.Verb == engine.Wait && record.author == User
 	if rest != nil && (isFault || precedesFault) {
@@ -249,7 +249,7 @@ func (record *stepRecord) continueWhatIf(rest, ongoing *Run, p *timeline.Point) 
 // advanceWhatIf moves a copy of whatIf over the step to p, and saves the copy in the step's record. whatIf is the run
 // that plays the rest of a script after the user's fault. Only that run knows what the script would do next, so this
 // is also where the record credits the step, or its delays, to the script.
-func (record *stepRecord) advanceWhatIf(whatIf *Run, p *timeline.Point) {
+func (record *stepRecord) advanceWhatIf(whatIf *Runner, p *timeline.Point) {
 	if !whatIf.isScriptActive() { // it is nil, or has ended
 		record.whatIfAfter = whatIf
 		return
@@ -275,30 +275,30 @@ func (record *stepRecord) advanceWhatIf(whatIf *Run, p *timeline.Point) {
 }
 
 // store saves the record of the step to p, and lists the step in a.userSteps if the user has had a part in it.
-func (a *InputLog) store(p *timeline.Point, record stepRecord) {
+func (l *InputLog) store(p *timeline.Point, record stepRecord) {
 	involvesUser := record.author == User || record.userDelays != nil
-	if involvesUser && !slices.Contains(a.userSteps, p) {
-		a.userSteps = append(a.userSteps, p)
+	if involvesUser && !slices.Contains(l.userSteps, p) {
+		l.userSteps = append(l.userSteps, p)
 	}
 
 	// Most steps are the scheduler's. They need no entry, because the map's zero value describes them.
 	needsEntry := involvesUser || record.author == Script || record.isInOpenFile || record.whatIfAfter != nil ||
 		len(record.inputs) > 0 || len(record.queueBefore) > 0
-	if _, hasEntry := a.steps[p]; hasEntry || needsEntry {
-		a.steps[p] = record
+	if _, hasEntry := l.steps[p]; hasEntry || needsEntry {
+		l.steps[p] = record
 	}
-	a.forecast = forecast{} // the cached next step may no longer be right
+	l.forecast = forecast{} // the cached next step may no longer be right
 }
 
 // PendingAt returns the user's actions at p that no step has recorded yet, such as delaying a message.
-func (a *InputLog) PendingAt(p *timeline.Point) Pending { return a.pending[p] }
+func (l *InputLog) PendingAt(p *timeline.Point) Pending { return l.pending[p] }
 
 // DiscardPendingAfter discards the pending inputs at all descendants of p, and returns those points in any order.
-func (a *InputLog) DiscardPendingAfter(p *timeline.Point) (points []*timeline.Point) {
-	for later := range a.pending {
+func (l *InputLog) DiscardPendingAfter(p *timeline.Point) (points []*timeline.Point) {
+	for later := range l.pending {
 		if later != p && p.LeadsTo(later) {
 			points = append(points, later)
-			delete(a.pending, later)
+			delete(l.pending, later)
 		}
 	}
 	return points
@@ -306,24 +306,24 @@ func (a *InputLog) DiscardPendingAfter(p *timeline.Point) (points []*timeline.Po
 
 // PendingBefore returns the user's actions that were pending when the step to p was taken, such as delaying
 // a message. It rebuilds them from the step's record.
-func (a *InputLog) PendingBefore(p *timeline.Point) Pending {
-	s := a.steps[p]
+func (l *InputLog) PendingBefore(p *timeline.Point) Pending {
+	s := l.steps[p]
 	return Pending{Lines: s.inputs, LatencyKey: p.Timing.Keyed, Delays: s.userDelays, NewWhatIf: s.startedWhatIf}
 }
 
 // actionsBetween returns the user's actions, such as delaying a message, between the point p and its successor next.
 // They are stored with the step to next. If next is nil, they are still pending at p.
-func (a *InputLog) actionsBetween(p, next *timeline.Point) Pending {
+func (l *InputLog) actionsBetween(p, next *timeline.Point) Pending {
 	if next == nil {
-		return a.PendingAt(p)
+		return l.PendingAt(p)
 	}
-	return a.PendingBefore(next)
+	return l.PendingBefore(next)
 }
 
 // SetInputs replaces the inputs at p that no step has followed, and returns them with each delayed message named in
 // full. s is the scheduler of p's timeline.
-func (a *InputLog) SetInputs(s *sim.Sim, p *timeline.Point, lines []script.Entry, leavesScript bool) []script.Entry {
-	pending := Pending{LatencyKey: a.pending[p].LatencyKey, LeavesScript: leavesScript}
+func (l *InputLog) SetInputs(s *sim.Sim, p *timeline.Point, lines []script.Entry, leavesScript bool) []script.Entry {
+	pending := Pending{LatencyKey: l.pending[p].LatencyKey, LeavesScript: leavesScript}
 	for _, e := range lines {
 		switch e.Kind {
 		case script.Delay:
@@ -343,51 +343,51 @@ func (a *InputLog) SetInputs(s *sim.Sim, p *timeline.Point, lines []script.Entry
 	if pending.Delays != nil {
 		pending.NewWhatIf = pending.rest
 	}
-	a.setPending(p, pending)
+	l.setPending(p, pending)
 	return pending.Lines
 }
 
 // SetLatencyKey selects the table of random latencies for the steps after p, unless the run has one already.
-func (a *InputLog) SetLatencyKey(p *timeline.Point, key string) {
-	pending := a.pending[p]
+func (l *InputLog) SetLatencyKey(p *timeline.Point, key string) {
+	pending := l.pending[p]
 	pending.LatencyKey = key
-	a.setPending(p, pending)
+	l.setPending(p, pending)
 }
 
 // SetDeferredKey stores the latency key that the step to p has deferred, or "".
-func (a *InputLog) SetDeferredKey(p *timeline.Point, key string) {
-	if key != a.deferredKeys[p] {
-		a.deferredKeys[p] = key
+func (l *InputLog) SetDeferredKey(p *timeline.Point, key string) {
+	if key != l.deferredKeys[p] {
+		l.deferredKeys[p] = key
 	}
 }
 
 // deferPlayedKey passes the key of a fault that the open file has undone on to its step to p, if that has none.
-func (a *InputLog) deferPlayedKey(p *timeline.Point) {
+func (l *InputLog) deferPlayedKey(p *timeline.Point) {
 	if p.Timing.Keyed != "" || !p.Timing.Timed() {
 		return
 	}
 
-	key, pendingKey := a.deferredKeys[p.Parent], a.pending[p.Parent].LatencyKey
-	statesKey := func(other *timeline.Point) bool { return a.IsScripted(other) && other.Timing.Keyed == pendingKey }
+	key, pendingKey := l.deferredKeys[p.Parent], l.pending[p.Parent].LatencyKey
+	statesKey := func(other *timeline.Point) bool { return l.IsScripted(other) && other.Timing.Keyed == pendingKey }
 	if pendingKey != "" && slices.ContainsFunc(p.Parent.Children(), statesKey) {
 		key = sim.DeferredKey(pendingKey, p.Parent)
 	}
-	a.SetDeferredKey(p, key)
+	l.SetDeferredKey(p, key)
 }
 
-func (a *InputLog) setPending(p *timeline.Point, pending Pending) {
-	a.pending[p] = pending
-	a.forecast = forecast{} // the cached next step may no longer be right
+func (l *InputLog) setPending(p *timeline.Point, pending Pending) {
+	l.pending[p] = pending
+	l.forecast = forecast{} // the cached next step may no longer be right
 }
 
 // InstructionsAt returns the scheduler's instructions for a new step after p: those that are already in force,
 // plus those that the user has given at p, such as to delay a message.
-func (a *InputLog) InstructionsAt(p *timeline.Point) sim.Instructions {
+func (l *InputLog) InstructionsAt(p *timeline.Point) sim.Instructions {
 	instructions := sim.InstructionsAfter(p)
-	pending := a.pending[p]
+	pending := l.pending[p]
 
 	// LatencyKey selects the run's table of random latencies. The first fault sets it, and later faults keep it.
-	instructions.LatencyKey = cmp.Or(instructions.LatencyKey, pending.LatencyKey, a.deferredKeys[p])
+	instructions.LatencyKey = cmp.Or(instructions.LatencyKey, pending.LatencyKey, l.deferredKeys[p])
 	for _, e := range pending.Lines {
 		if e.Kind == script.Delay {
 			instructions.Delayed = instructions.Delayed.With(e.Choice)
@@ -397,63 +397,63 @@ func (a *InputLog) InstructionsAt(p *timeline.Point) sim.Instructions {
 }
 
 // whatIfAt returns the what-if that is about to start at p, or else the what-if that has led to p, or nil.
-func (a *InputLog) whatIfAt(p *timeline.Point) *Run {
-	return cmp.Or(a.pending[p].rest, a.steps[p].whatIfAfter)
+func (l *InputLog) whatIfAt(p *timeline.Point) *Runner {
+	return cmp.Or(l.pending[p].rest, l.steps[p].whatIfAfter)
 }
 
 // IsWhatIf reports whether p is in a what-if, or after its end.
-func (a *InputLog) IsWhatIf(p *timeline.Point) bool {
-	return a.pending[p].NewWhatIf != nil || a.HasFaultInWhatIf(p)
+func (l *InputLog) IsWhatIf(p *timeline.Point) bool {
+	return l.pending[p].NewWhatIf != nil || l.HasFaultInWhatIf(p)
 }
 
 // HasFaultInWhatIf is like IsWhatIf, but ignores the inputs that are pending at p.
-func (a *InputLog) HasFaultInWhatIf(p *timeline.Point) bool {
-	ongoing := a.steps[p].whatIfAfter
+func (l *InputLog) HasFaultInWhatIf(p *timeline.Point) bool {
+	ongoing := l.steps[p].whatIfAfter
 	return ongoing != nil && ongoing.isDisturbed
 }
 
 // RemainingScript returns what the script of a what-if has left at p, if no fault of that what-if is in force. That is
 // so when the user has undone them in a reopened run, whose file is not that script.
-func (a *InputLog) RemainingScript(p *timeline.Point) (whatIf script.Entry, ok bool) {
-	r := a.whatIfAt(p)
-	if r == nil || r.isDisturbed || a.pending[p].Delays != nil {
+func (l *InputLog) RemainingScript(p *timeline.Point) (whatIf script.Entry, ok bool) {
+	r := l.whatIfAt(p)
+	if r == nil || r.isDisturbed || l.pending[p].Delays != nil {
 		return whatIf, false
 	}
 	return r.restOfScript(), true
 }
 
 // IsCutShort reports whether the what-if at p has kept only the first steps of its script.
-func (a *InputLog) IsCutShort(p *timeline.Point) bool {
-	r := a.whatIfAt(p)
+func (l *InputLog) IsCutShort(p *timeline.Point) bool {
+	r := l.whatIfAt(p)
 	return r != nil && len(r.script.steps) == recfile.MaxRest
 }
 
 // IsByWhatIf reports whether a what-if has taken the step to p.
-func (a *InputLog) IsByWhatIf(p *timeline.Point) bool {
-	record := a.steps[p]
+func (l *InputLog) IsByWhatIf(p *timeline.Point) bool {
+	record := l.steps[p]
 	return record.author == Script && record.whatIfAfter != nil
 }
 
 // PeekNextStep returns the next step of the what-if at p, without taking it. It returns false if there is none.
-func (a *InputLog) PeekNextStep(p *timeline.Point) (sim.Event, bool) {
-	r := a.whatIfAt(p)
-	if !r.isScriptActive() || (!a.IsWhatIf(p) && r.stepsLeft() == 0) { // an undisturbed script just ends
+func (l *InputLog) PeekNextStep(p *timeline.Point) (sim.Event, bool) {
+	r := l.whatIfAt(p)
+	if !r.isScriptActive() || (!l.IsWhatIf(p) && r.stepsLeft() == 0) { // an undisturbed script just ends
 		return sim.Event{}, false
 	}
 
-	f := a.forecastFrom(p)
+	f := l.forecastFrom(p)
 	next := f.whatIf.Point
 	return sim.Event{Choice: next.Choice, Timing: next.Timing}, f.hasStep
 }
 
 // StepsAfter yields the steps that the what-if at p would take, as points outside the timeline.
-func (a *InputLog) StepsAfter(p *timeline.Point) iter.Seq[*timeline.Point] {
+func (l *InputLog) StepsAfter(p *timeline.Point) iter.Seq[*timeline.Point] {
 	return func(yield func(*timeline.Point) bool) {
-		if _, hasStep := a.PeekNextStep(p); !hasStep {
+		if _, hasStep := l.PeekNextStep(p); !hasStep {
 			return
 		}
 
-		ahead := a.forecastFrom(p).whatIf
+		ahead := l.forecastFrom(p).whatIf
 		for yield(ahead.Point) && ahead.stepAlongScript() {
 			continue
 		}
@@ -462,11 +462,11 @@ func (a *InputLog) StepsAfter(p *timeline.Point) iter.Seq[*timeline.Point] {
 
 // forecastFrom plays one step on a copy of the what-if at p, which must exist. The result is cached, because
 // the screen asks for the next step in every frame.
-func (a *InputLog) forecastFrom(p *timeline.Point) *forecast {
-	f := &a.forecast
+func (l *InputLog) forecastFrom(p *timeline.Point) *forecast {
+	f := &l.forecast
 	if f.from != p {
-		*f = forecast{from: p, whatIf: *a.whatIfAt(p)}
-		f.whatIf.Instructions = a.InstructionsAt(p)
+		*f = forecast{from: p, whatIf: *l.whatIfAt(p)}
+		f.whatIf.Instructions = l.InstructionsAt(p)
 		f.hasStep = f.whatIf.stepAlongScript()
 	}
 	return f
@@ -474,13 +474,13 @@ func (a *InputLog) forecastFrom(p *timeline.Point) *forecast {
 
 // DescribeSkipped returns a sentence about the script's requests, faults and repairs that the user's faults have made
 // impossible up to p, or "". If onlyLatest is set, it omits those that were skipped before the step to p.
-func (a *InputLog) DescribeSkipped(p *timeline.Point, onlyLatest bool) string {
-	skipped := a.skippedInputsAt(p) // oldest first
+func (l *InputLog) DescribeSkipped(p *timeline.Point, onlyLatest bool) string {
+	skipped := l.skippedInputsAt(p) // oldest first
 	if !onlyLatest {
 		return describeSkipped(skipped)
 	}
 
-	olderCount := a.countSkippedBefore(p)
+	olderCount := l.countSkippedBefore(p)
 	if olderCount >= len(skipped) { // nothing is new
 		return ""
 	}
@@ -488,8 +488,8 @@ func (a *InputLog) DescribeSkipped(p *timeline.Point, onlyLatest bool) string {
 }
 
 // DescribeRedirect returns a sentence if the step to p is a call of the script that avoids a crashed server, or "".
-func (a *InputLog) DescribeRedirect(p *timeline.Point) string {
-	if whatIf := a.steps[p].whatIfAfter; whatIf != nil && whatIf.redirectStep == p.Step {
+func (l *InputLog) DescribeRedirect(p *timeline.Point) string {
+	if whatIf := l.steps[p].whatIfAfter; whatIf != nil && whatIf.redirectStep == p.Step {
 		return whatIf.redirect
 	}
 	return ""
@@ -500,14 +500,14 @@ func (a *InputLog) DescribeRedirect(p *timeline.Point) string {
 //
 // Normally the list ends at p. If every remaining step of the script is impossible, p is the what-if's last point,
 // so the list covers the rest of the script too.
-func (a *InputLog) skippedInputsAt(p *timeline.Point) []*timeline.Point {
-	whatIf := a.steps[p].whatIfAfter
+func (l *InputLog) skippedInputsAt(p *timeline.Point) []*timeline.Point {
+	whatIf := l.steps[p].whatIfAfter
 	if whatIf == nil {
 		return nil
 	}
 
 	if whatIf.isScriptActive() {
-		ahead := a.forecastFrom(p) // skips forward to the next possible step
+		ahead := l.forecastFrom(p) // skips forward to the next possible step
 		if !ahead.hasStep {
 			return ahead.whatIf.skipped
 		}
@@ -516,9 +516,9 @@ func (a *InputLog) skippedInputsAt(p *timeline.Point) []*timeline.Point {
 }
 
 // countSkippedBefore returns how many of the script's inputs the what-if at p had skipped before the step to p.
-func (a *InputLog) countSkippedBefore(p *timeline.Point) int {
-	atParent := a.steps[p.Parent].whatIfAfter
-	startsNewWhatIf := a.steps[p].startedWhatIf != nil
+func (l *InputLog) countSkippedBefore(p *timeline.Point) int {
+	atParent := l.steps[p.Parent].whatIfAfter
+	startsNewWhatIf := l.steps[p].startedWhatIf != nil
 	if atParent == nil || startsNewWhatIf {
 		return 0
 	}
