@@ -42,7 +42,7 @@ type editRetaker struct {
 	hasLeftOut bool
 
 	marksText  bool // each text of the user's is an edit
-	isReworded bool // the recording followed another edition of a built-in scenario
+	isReworded bool // the recording followed another wording of a built-in scenario
 
 	visit []script.Entry           // the recording's entries from the last move up to the next
 	texts map[script.EntryKind]int // counts those that have been passed
@@ -55,7 +55,7 @@ func newEditRetaker(s *Session, recording *script.Script) *editRetaker {
 		session:    s,
 		recording:  recording,
 		marksText:  marksText && !recordsVariant(recording), // the script of a variant has the notes so far
-		isReworded: recfile.IsOfOtherEdition(recording),
+		isReworded: recfile.IsOfOtherWording(recording),
 	}
 }
 

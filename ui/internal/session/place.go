@@ -120,7 +120,7 @@ func ReopenAtPlace(
 	if r, err = NewReader(l, scene, open); err != nil {
 		return nil, "", err
 	}
-	if to.Card >= 0 && r.Lesson.Scenes[scene].Name == to.Scene && !r.isOfThisEdition(to) {
+	if to.Card >= 0 && r.Lesson.Scenes[scene].Name == to.Scene && !r.isOfThisWording(to) {
 		to.Card = r.nearestCard(to)
 	}
 	create := r.Run.Journal.Create // the replayed steps are already on disk; the next step starts a new file

@@ -89,9 +89,9 @@ func (r *Reader) previousStop() int {
 	return -1
 }
 
-// isOfThisEdition reports whether a place in the current scene has the numbers that the lesson gives
+// isOfThisWording reports whether a place in the current scene has the numbers that the lesson gives
 // its card today. The reader must be at the start of the scene.
-func (r *Reader) isOfThisEdition(to userdata.Place) bool {
+func (r *Reader) isOfThisWording(to userdata.Place) bool {
 	number, of := r.Progress()
 	cards := r.Story().Cards
 	if to.Card >= len(cards) {
@@ -106,7 +106,7 @@ func (r *Reader) isOfThisEdition(to userdata.Place) bool {
 }
 
 // nearestCard returns the index of the card of the current scene for a place that was saved in
-// another edition of the lesson: the nearest one at the same step, or else simply the nearest.
+// another wording of the lesson: the nearest one at the same step, or else simply the nearest.
 func (r *Reader) nearestCard(to userdata.Place) int {
 	cards := r.Story().Cards
 	hasExercise := r.Run.Script.Head.Lesson.Goal != ""

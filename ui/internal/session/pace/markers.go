@@ -26,15 +26,15 @@ const NoteKind = "note"
 // OwnNotes returns the paragraphs that the user has added to a recording, as they are shown. The narration of a
 // built-in scenario or a lesson is not among them.
 func OwnNotes(s *script.Script) map[string]bool {
-	scenario, isOtherEdition, isGuided := findOrigin(s)
+	scenario, isOtherWording, isGuided := findOrigin(s)
 	annotatesScenario := scenario != nil && s.Head.Encoding != 0 && s.Head.Lesson.ID == ""
 	if !annotatesScenario && !recfile.IsUsersRun(s) {
 		return nil
 	}
 
 	notes := Paragraphs(s)
-	switch hashes, isListed := findEdition(recfile.OriginOf(s)); {
-	case !isOtherEdition:
+	switch hashes, isListed := findWording(recfile.OriginOf(s)); {
+	case !isOtherWording:
 	case isListed:
 		maps.DeleteFunc(notes, func(paragraph string, _ bool) bool { return slices.Contains(hashes, hashParagraph(paragraph)) })
 	default: // its narration is unknown, so only the place of a note tells its author
@@ -49,8 +49,8 @@ func OwnNotes(s *script.Script) map[string]bool {
 	return notes
 }
 
-// findOrigin returns today's edition of the built-in script that a recording followed, or nil.
-func findOrigin(s *script.Script) (scenario *script.Script, isOtherEdition, isGuided bool) {
+// findOrigin returns today's wording of the built-in script that a recording followed, or nil.
+func findOrigin(s *script.Script) (scenario *script.Script, isOtherWording, isGuided bool) {
 	name, digest := recfile.OriginOf(s)
 	if name == recfile.UnknownOrigin {
 		return &script.Script{}, true, recfile.BeginsInTime(s)
@@ -58,7 +58,7 @@ func findOrigin(s *script.Script) (scenario *script.Script, isOtherEdition, isGu
 	if guided := rehearsal.FindScript(name); guided != nil {
 		return guided, recfile.DigestNarration(guided) != digest, true
 	}
-	return recfile.FindScenario(s), recfile.IsOfOtherEdition(s), false
+	return recfile.FindScenario(s), recfile.IsOfOtherWording(s), false
 }
 
 // IsOfPlainScenario reports whether a recording followed a written scenario under that scenario's own settings.

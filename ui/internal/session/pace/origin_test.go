@@ -76,7 +76,7 @@ func TestNarrationOfAGuidedScenarioIsNoNote(t *testing.T) {
 			t.Errorf("%s: the recording does not resume in its scenario", name)
 		}
 
-		// The narration of another edition is unknown, so only an edit and a note after the user's fault are certainly theirs.
+		// The narration of another wording is unknown, so only an edit and a note after the user's fault are certainly theirs.
 		recording.Head.From = name + " 0123456789abcdef"
 		for i, e := range recording.Entries {
 			if e.Kind == script.Narrate && e.Text != "After." && e.Text != "Before." {
@@ -85,7 +85,7 @@ func TestNarrationOfAGuidedScenarioIsNoNote(t *testing.T) {
 		}
 		expectOwnNotes(t, recording, "After.", "Before.")
 
-		// A saved copy no longer shows that a note was an edit, and editions.txt does not list this edition.
+		// A saved copy no longer shows that a note was an edit, and wordings.txt does not list this wording.
 		saved, _, err := recfile.Load("saved", []byte(recording.Print()))
 		if err != nil {
 			t.Fatal(err)
@@ -139,8 +139,8 @@ func TestNotesSurviveARewordedScenario(t *testing.T) {
 
 func TestSavedNoteOnTheScriptSurvivesARewordedScenario(t *testing.T) {
 	saved, _, err := recfile.Read("testdata/released/2027-01-04-stale-read-notes.synod")
-	if err != nil || !recfile.IsOfOtherEdition(saved) {
-		t.Fatalf("got the error %v, want a recording of an earlier edition", err)
+	if err != nil || !recfile.IsOfOtherWording(saved) {
+		t.Fatalf("got the error %v, want a recording of an earlier wording", err)
 	}
 	expectOwnNotes(t, saved, "Early remark", "Late remark")
 }

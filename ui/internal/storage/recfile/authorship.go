@@ -10,7 +10,7 @@ import (
 // A recording holds its scenario's narration and the user's notes in the same form. Once the scenario is reworded, their
 // text no longer tells them apart, but their place still does.
 
-// ListCertainNotes returns the narration that no edition of the recording's scenario can have had: that on branches which
+// ListCertainNotes returns the narration that no wording of the recording's scenario can have had: that on branches which
 // have left the script, and the paragraphs that edits have added. isScriptTimed is set if the scenario itself runs in
 // simulated time.
 func ListCertainNotes(recording *script.Script, isScriptTimed bool) (notes []script.Entry) {
@@ -27,7 +27,7 @@ func ListCertainNotes(recording *script.Script, isScriptTimed bool) (notes []scr
 		case e.Kind == script.Comment && oldWhatIf.MatchString(e.Text): // Upgrade keeps it if the script's steps have changed
 			departs[at] = true
 		case e.Kind == script.Expect:
-			// Upgrade takes a fault for the user's if today's edition lacks it. But only a script goes on to assert.
+			// Upgrade takes a fault for the user's if today's wording lacks it. But only a script goes on to assert.
 			for p := at; p != nil; p = p.parent {
 				delete(isByUser, p)
 			}

@@ -70,8 +70,8 @@ func IsOfBuiltIn(recording, source *script.Script) bool {
 	return source.BuiltIn && (FindScenario(recording) != nil || isOfSameGroup)
 }
 
-// IsOfOtherEdition reports whether the built-in scenario that a recording followed has changed in any way since.
-func IsOfOtherEdition(recording *script.Script) bool {
+// IsOfOtherWording reports whether the built-in scenario that a recording followed has changed in any way since.
+func IsOfOtherWording(recording *script.Script) bool {
 	name, digest := OriginOf(recording)
 	scenario, found := presets.Find(name)
 	return found && scenario.Digest() != digest
@@ -81,7 +81,7 @@ func IsOfOtherEdition(recording *script.Script) bool {
 // them up to where the user first leaves the script. New prose makes no difference. Under other settings, the steps may
 // differ anyway, so it reports false.
 func HasOtherSteps(recording *script.Script) bool {
-	if !IsOfOtherEdition(recording) || HasOverrides(recording) {
+	if !IsOfOtherWording(recording) || HasOverrides(recording) {
 		return false
 	}
 	scenario := *FindScenario(recording)

@@ -61,7 +61,7 @@
 	/** @param {Deck} deck @param {(index: number) => Card} cardAt @param {string} prefix @param {string} firstStep */
 	const showDeck = ({ id, cards, runs, lines = [], recordings = [], next: nextURL, then: nextTitle }, cardAt, prefix, firstStep) => {
 		if (isPlayer) nextURL = nextTitle = ""
-		// The entry in the browser's history keeps the answers for a reload. One that its card lacks is from another edition.
+		// The entry in the browser's history keeps the answers for a reload. One that its card lacks is from another wording.
 		/** @type {string[][]} */
 		const givenAnswers = cards.map((card, at) => (history.state?.answers?.[at] ?? []).filter((/** @type {string} */ text) => card.answers?.some(a => a.text === text)))
 		const saveAddress = () => history.replaceState({ answers: givenAnswers }, "", addressOf(index))

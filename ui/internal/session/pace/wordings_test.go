@@ -14,10 +14,10 @@ import (
 	"synod/presets"
 )
 
-var update = flag.Bool("update", false, "add today's editions to editions.txt")
+var update = flag.Bool("update", false, "add today's wordings to wordings.txt")
 
-// addEditions returns the text of editions.txt with the editions of some scenarios. It never forgets one.
-func addEditions(text string, scenarios []presets.Preset) string {
+// addWordings returns the text of wordings.txt with the wordings of some scenarios. It never forgets one.
+func addWordings(text string, scenarios []presets.Preset) string {
 	digests, hashes := map[string][]string{}, map[string][]string{}
 	for line := range strings.Lines(text) {
 		fields := strings.Fields(line)
@@ -38,32 +38,32 @@ func addEditions(text string, scenarios []presets.Preset) string {
 	return b.String()
 }
 
-func TestEveryScenariosEditionIsListed(t *testing.T) {
-	switch text := addEditions(editions, presets.All()); {
-	case text == editions:
+func TestEveryScenariosWordingIsListed(t *testing.T) {
+	switch text := addWordings(wordings, presets.All()); {
+	case text == wordings:
 	case !*update:
-		t.Error("a scenario has changed; run go test ./ui/internal/session/pace -run EditionIsListed -update")
+		t.Error("a scenario has changed; run go test ./ui/internal/session/pace -run WordingIsListed -update")
 	default:
-		if err := os.WriteFile("editions.txt", []byte(text), 0o644); err != nil {
+		if err := os.WriteFile("wordings.txt", []byte(text), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	}
 }
 
-func TestEditionOfEveryStoredRecordingIsListed(t *testing.T) {
+func TestWordingOfEveryStoredRecordingIsListed(t *testing.T) {
 	files, _ := filepath.Glob("../../../../presets/testdata/recordings/*/*.synod")
 	origin := regexp.MustCompile(`(?m)^from: "?(\S+) ([0-9a-f]{16})`)
 	checked := 0
 	for _, file := range files {
 		text, _ := os.ReadFile(file)
 		m := origin.FindStringSubmatch(string(text))
-		if m == nil || !strings.Contains(editions, "\n"+m[1]+" ") { // a lesson, or a guided scenario
+		if m == nil || !strings.Contains(wordings, "\n"+m[1]+" ") { // a lesson, or a guided scenario
 			continue
 		}
 
 		checked++
-		if _, isListed := findEdition(m[1], m[2]); !isListed {
-			t.Errorf("%s: the edition %s of %s is not listed", file, m[2], m[1])
+		if _, isListed := findWording(m[1], m[2]); !isListed {
+			t.Errorf("%s: the wording %s of %s is not listed", file, m[2], m[1])
 		}
 	}
 	if checked == 0 {

@@ -4,5 +4,5 @@ package pace
 
 import _ "embed" // for go:embed
 
-//go:embed editions.txt
-var editions string
+//go:embed wordings.txt
+var wordings string

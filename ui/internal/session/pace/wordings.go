@@ -8,15 +8,15 @@ import (
 )
 
 // A saved file has a scenario's narration and the user's notes in the same form. To tell them apart after the scenario
-// is reworded, editions.txt remembers its editions. A line has a scenario's name, the digests of its editions with commas
+// is reworded, wordings.txt remembers each earlier text. A line has a scenario's name, the digests of its wordings with commas
 // between them, and the hash of each paragraph that any of them has. A test keeps the file up to date.
 
-// The numbers of hexadecimal digits that editions.txt has of a digest and of a paragraph's hash.
+// The numbers of hexadecimal digits that wordings.txt has of a digest and of a paragraph's hash.
 const digestDigits, hashDigits = 8, 6
 
-// findEdition returns hashes that include those of all paragraphs in an edition of a scenario, if that edition is listed.
-func findEdition(name, digest string) (hashes []string, isListed bool) {
-	_, line, _ := strings.Cut("\n"+editions, "\n"+name+" ")
+// findWording returns hashes that include those of all paragraphs in a wording of a scenario, if that wording is listed.
+func findWording(name, digest string) (hashes []string, isListed bool) {
+	_, line, _ := strings.Cut("\n"+wordings, "\n"+name+" ")
 	line, _, _ = strings.Cut(line, "\n")
 	digests, rest, _ := strings.Cut(line, " ")
 
