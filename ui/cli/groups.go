@@ -13,7 +13,7 @@ var commandGroups = []struct {
 }{
 	{"Run and explore", []string{"play", "open", "replay", "run", "list", "protocol"}},
 	{"Check properties", []string{"check", "walk", "shrink", "diff"}},
-	{"Learn", []string{"learn", "practice", "solve", "glossary"}},
+	{"Learn", []string{"learn", "course", "practice", "solve", "glossary"}},
 	{"Teach and publish", []string{"present", "export", "site", "handout", "notes", "grade"}},
 	{"Calculate", []string{"quorum", "staleness"}},
 	{"Write scenarios and protocols", []string{"fmt", "trim", "syntax", "new", "lab", "own"}},

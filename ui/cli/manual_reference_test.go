@@ -78,7 +78,7 @@ func formatCommandTable() string {
 	var out strings.Builder
 	out.WriteString(formatHeading("command", "what it does", "arguments"))
 	for _, cmd := range root.Commands() {
-		if cmd.Hidden || cmd.IsAdditionalHelpTopicCommand() {
+		if cmd.IsAdditionalHelpTopicCommand() {
 			continue
 		}
 
