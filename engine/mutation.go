@@ -5,7 +5,7 @@ import "slices"
 // Mutated reports whether a mutation took effect in a step that was explained.
 func (s *Step) Mutated() bool { return s.fx.mutated }
 
-// MarkMutated records that a [Mutation] has taken effect. It discards the rules that the node has
+// MarkMutated records that a [variant.Mutation] has taken effect. It discards the rules that the node has
 // applied so far in this step, because their sentences may no longer be true.
 func (fx *Effects) MarkMutated() {
 	fx.mutated = true

@@ -171,8 +171,8 @@ func (p *Protocol) namedAsWritten(text string) string {
 	return p.nameReplacer.ReplaceWords(text)
 }
 
-// Nearest returns a suggestion for a mistyped node or host, to follow "expected" in an error message. As with the
-// function [Nearest], that is either a single guess, such as "'A1'?", or a list, such as "one of A1, A2". The
+// Nearest returns a suggestion for a mistyped node or host, to follow "expected" in an error message. As with
+// [usertext.Nearest], that is either a single guess, such as "'A1'?", or a list, such as "one of A1, A2". The
 // candidates are the given IDs and their display names.
 func (sys *System) Nearest(word string, ids []string) string {
 	if len(sys.protocol.displayNames) == 0 {

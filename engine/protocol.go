@@ -42,7 +42,7 @@ type Protocol struct {
 	// StartIDs, if set, returns a start line with id applied to the words that name nodes. Otherwise
 	// display names are replaced in the whole line, even in keys and values.
 	StartIDs func(line string, id func(name string) string) string
-	// PinStart, if set, returns the start lines of a recording with an earlier [EncodingVersion], rewritten
+	// PinStart, if set, returns the start lines of a recording with an earlier [variant.EncodingVersion], rewritten
 	// one for one so that they mean what they meant then. id is as in StartIDs.
 	PinStart func(lines []string, encoding int, id func(name string) string) []string
 	// IsNoOp, if set, reports whether the value of a Cell or Fact is a log entry without a command.

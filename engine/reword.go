@@ -8,7 +8,7 @@ import (
 	"synod/engine/vocabulary"
 )
 
-// Reword is like the function [Reword], but leaves the keys and values of the run up to w as they are.
+// Reword is like [vocabulary.Reword], but leaves the keys and values of the run up to w as they are.
 func (w *World) Reword(text string, words []vocabulary.OwnWord) string {
 	return vocabulary.NewReplacer(words).Except(w.isInUserWord).Replace(text)
 }
