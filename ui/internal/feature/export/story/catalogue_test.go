@@ -362,6 +362,11 @@ func TestClosingOfASuccessLeadsWithTheUsersRead(t *testing.T) {
 	}
 }
 
+func TestClosingNamesEveryRecordThatAReadHasReturned(t *testing.T) {
+	x := experiment{config: "kafka", seed: 1, lines: "play 5; c1 append oak; play 10; crash R3; c1 append elm; play 40; c2 read; play 10"}
+	expectText(t, closeAndCheck(t, x.perform(t)), "c2's read() returned oak and elm.", "returned elm")
+}
+
 func TestQuorumOfAnotherProposerExplainsNoTolerance(t *testing.T) {
 	x := experiment{config: "paxos", seed: 14, lines: "P1 propose pear; step 6; delay P1>A1 accept; delay P1>A2 accept; delay P1>A3 accept; " +
 		"P2 propose fig; play 8; delay P1>A1 accept; delay P1>A2 accept; delay P1>A3 accept; play 15"}

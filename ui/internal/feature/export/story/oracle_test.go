@@ -418,7 +418,9 @@ func requestClaims() []claim {
 			})
 		}},
 		{`(?:✓ )?` + request + ` returned ([^:]+?)(?:: .+|, which is stale)?\.`, func(o *oracle, m []string) bool {
-			return slices.ContainsFunc(o.listOps(m[1], engine.OK), func(op *engine.Op) bool { return areSame(strings.Fields(op.Value), splitList(m[2])) })
+			return slices.ContainsFunc(o.listOps(m[1], engine.OK), func(op *engine.Op) bool {
+				return areSame(strings.Split(recap.FindRequestRow(o.w, op.Client).Response(op), ", "), splitList(m[2]))
+			})
 		}},
 		{`(.+) are siblings\.`, func(o *oracle, m []string) bool {
 			return slices.ContainsFunc(o.w.System().Nodes(), func(n engine.NodeSpec) bool {
