@@ -283,3 +283,26 @@ func TestLinkHasNoFalseStart(t *testing.T) {
 		}
 	})
 }
+
+func TestQuittingWarnsOfNoEditsThatALaterVisitHasSaved(t *testing.T) {
+	for _, hasWhatIf := range []bool{false, true} {
+		inEmptyHome(t, func(t *testing.T) {
+			_ = os.WriteFile("talk.synod", []byte(writtenTalk), 0o600)
+			o := optionsToOpen(t, "talk.synod")
+			o.Playlist = []tui.Scene{{Name: o.Name, Script: o.Open}, {Name: "one-round", Script: builtInScript("one-round")}}
+			p := start(t, 100, 32, o).press(`"`).submit("Mine.")
+			if hasWhatIf {
+				p.press("right").runCommands("crash A1")
+			}
+			p.press(")")
+			if len(*p.m.app.UnsavedEdits) != 1 {
+				t.Fatalf("got the warnings %q, want one after leaving the scene", *p.m.app.UnsavedEdits)
+			}
+
+			p.press("(", "r", "enter").expect("Saved").quit()
+			if got := *p.m.app.UnsavedEdits; len(got) > 0 {
+				t.Errorf("with a what-if = %t: got the warnings %q, want none", hasWhatIf, got)
+			}
+		})
+	}
+}

@@ -18,6 +18,7 @@ import (
 	"synod/ui/internal/screen/practicescreen"
 	"synod/ui/internal/screen/runscreen"
 	"synod/ui/internal/screen/scenariolist"
+	"synod/ui/internal/session/document"
 	"synod/ui/internal/storage/userdata"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/layout"
@@ -89,11 +90,15 @@ type app struct {
 	unsavedEdits    []string  // such messages, to be repeated on exit
 	unsaved         []*Unkept // finished runs that are not completely in their recordings
 	unsavedReported int       // how many of those the user has been told of
+
+	draftedFiles map[string]document.Document // by the message in unsavedEdits about their drafts
 }
 
 // newApp returns the shell with no screen in front.
 func newApp(o Options, protocols script.Registry) *app {
 	a := &app{options: o, canvas: canvas.New(0, 0, o.chooseTheme(true), o.ASCII), darkBackground: true, mouseOff: o.NoMouse}
+	a.draftedFiles = map[string]document.Document{}
+
 	var shell Shell
 	if o.inBrowser() {
 		shell = *o.Shell

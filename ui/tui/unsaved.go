@@ -62,9 +62,10 @@ func (a *app) FinishRun(r *runview.Run) {
 
 // noteUnsavedEdits preserves the unsaved edits of a run that is being closed, and tells the user where they are.
 func (a *app) noteUnsavedEdits(r *runview.Run) {
-	if r.Journal.Resumed != "" && r.SavedEdits > 0 && r.Document.IsRewritten() { // it has saved those of an earlier visit
-		a.unsavedEdits = slices.DeleteFunc(a.unsavedEdits, func(news string) bool { return news == describeDraft(r) })
-	}
+	a.unsavedEdits = slices.DeleteFunc(a.unsavedEdits, func(news string) bool { // a later visit may have saved or discarded them
+		file, isDraft := a.draftedFiles[news]
+		return isDraft && file.FindDrafts() == nil
+	})
 
 	hasRecordingFailed := r.Journal.WriteErr != nil // Finish reports that
 	if !r.HasUnsavedEdits() || a.options.inBrowser() || hasRecordingFailed {
@@ -88,7 +89,9 @@ func (a *app) preserveEdits(r *runview.Run) string {
 	if r.Document.Origin == document.UserFile {
 		message += " in " + r.Document.Path
 		if r.Journal.LatestPath() != "" && storeDraft(r) == nil {
-			return describeDraft(r)
+			news := narrate.Clean(message + ". Open it again to restore them.")
+			a.draftedFiles[news] = r.Document
+			return news
 		}
 	}
 
@@ -104,11 +107,6 @@ func (a *app) preserveEdits(r *runview.Run) string {
 		return message + ", and could not be kept elsewhere."
 	}
 	return message + ". They are in " + path
-}
-
-// describeDraft returns the message that a run's edits have been stored as a draft of its file.
-func describeDraft(r *runview.Run) string {
-	return narrate.Clean("Your edits are not saved in " + r.Document.Path + ". Open it again to restore them.")
 }
 
 func storeDraft(r *runview.Run) error {
