@@ -367,6 +367,12 @@ func TestClosingNamesEveryRecordThatAReadHasReturned(t *testing.T) {
 	expectText(t, closeAndCheck(t, x.perform(t)), "c2's read() returned oak and elm.", "returned elm")
 }
 
+func TestClusterThatServesReadsIsBlockedOnlyForWrites(t *testing.T) {
+	const lines = "play 5; c1 append oak; play 15; crash master; play 70; c1 append elm; play 30"
+	expectText(t, closeAndCheck(t, experiment{config: "gfs", seed: 1, lines: lines}.perform(t)), "is blocked.", "for writes")
+	expectText(t, closeAndCheck(t, experiment{config: "gfs", seed: 1, lines: lines + "; c2 read; play 10"}.perform(t)), "for writes.", "✓")
+}
+
 func TestQuorumOfAnotherProposerExplainsNoTolerance(t *testing.T) {
 	x := experiment{config: "paxos", seed: 14, lines: "P1 propose pear; step 6; delay P1>A1 accept; delay P1>A2 accept; delay P1>A3 accept; " +
 		"P2 propose fig; play 8; delay P1>A1 accept; delay P1>A2 accept; delay P1>A3 accept; play 15"}

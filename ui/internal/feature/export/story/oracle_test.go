@@ -555,6 +555,9 @@ func failureClaims() []claim {
 func clusterClaims() []claim {
 	return []claim{
 		{`[Tt]he cluster is blocked\.`, func(o *oracle, _ []string) bool { return hasBlockage(o.w) && o.staysBlocked() }},
+		{`[Tt]he cluster is blocked for writes\.`, func(o *oracle, _ []string) bool {
+			return o.isTrue("The cluster is blocked.") && o.w.History().Last().Outcome == engine.OK
+		}},
 		{`[Nn]ew requests have no quorum\.`, func(o *oracle, _ []string) bool { return lacksQuorum(o.w) }},
 		{`(.+) ha(?:s|ve) no quorum\.`, func(o *oracle, m []string) bool { return areSame(splitList(m[1]), outlook.Of(o.w).KeysWithoutQuorum) }},
 		{`(?:[Tt]he cluster was blocked|Some requests had no quorum) for (\d+) s\.`, (*oracle).hasOutage},
