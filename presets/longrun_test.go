@@ -45,7 +45,7 @@ func allocatedBy(run func()) float64 {
 }
 
 func TestLongRunsAllocateInProportionToTheirLength(t *testing.T) {
-	ops := testenv.Pick(50, 300)
+	ops := testenv.PickCase(50, 300)
 	for _, workload := range testenv.Sample(t, longWorkloads, 6) {
 		short, long := newLongRun(t, workload), newLongRun(t, workload)
 		if ratio := allocatedBy(func() { long.runCalm(10 * ops) }) / allocatedBy(func() { short.runCalm(ops) }); ratio > 15 {

@@ -33,7 +33,7 @@ func TestTimeoutsAndCrashesDoNotEndJudging(t *testing.T) {
 		if !slices.ContainsFunc(r.world.System().Properties(), func(p engine.Property) bool { return p.ID == "LIN" }) {
 			continue
 		}
-		steps := testenv.Pick(1500, 10_000)
+		steps := testenv.PickCase(1500, 10_000)
 		r.runFaulty(steps, 2)
 		for i, p := range r.world.System().Properties() {
 			if tally := r.score[i]; tally.Unjudged != "" {

@@ -38,9 +38,9 @@ func TestStatesConformToTheSchema(t *testing.T) {
 		}
 		menu := player.Menu()
 		menu.Crashes, menu.NoFire = 2, false
-		for range testenv.Pick(1, 2) {
+		for range testenv.PickCase(1, 2) {
 			w, _ := player.At().World.Under(menu)
-			for range testenv.Pick(20, 50) {
+			for range testenv.PickCase(20, 50) {
 				if choices := w.Enabled(&menu, nil); len(choices) > 0 {
 					if next, _, err := w.Take(choices[random.IntN(len(choices))]); err == nil {
 						w = next

@@ -5,6 +5,7 @@ package testenv
 import (
 	"flag"
 	"fmt"
+	"iter"
 	"os"
 	"runtime"
 	"runtime/debug"
@@ -24,9 +25,22 @@ func NeedLong(t testing.TB, reason string) {
 	}
 }
 
-// Pick returns quick by default and long with SYNOD_LONG. For the rows of a table, use PickRows.
+// Pick returns quick by default and long with SYNOD_LONG. It suits an amount, such as a number of seeds, whose quick
+// form is the beginning of the long one. For other values use PickCase, and for the rows of a table PickRows.
 func Pick[T any](quick, long T) T {
 	if Long() {
+		return long
+	}
+	return quick
+}
+
+// coversAllRows reports whether SYNOD_LONG or -run is set.
+func coversAllRows() bool { return Long() || flag.Lookup("test.run").Value.String() != "" }
+
+// PickCase returns long with SYNOD_LONG or -run, and otherwise quick. It suits a value that changes what a sweep does
+// with each row. With Pick, -run would combine the quick value with all rows, which neither tier does.
+func PickCase[T any](quick, long T) T {
+	if coversAllRows() {
 		return long
 	}
 	return quick
@@ -36,7 +50,7 @@ func Pick[T any](quick, long T) T {
 // the test. Otherwise it returns quick, and logs how many rows that leaves out.
 func PickRows[T any](t testing.TB, quick, all []T) []T {
 	t.Helper()
-	if Long() || flag.Lookup("test.run").Value.String() != "" {
+	if coversAllRows() {
 		return all
 	}
 	if len(quick) < len(all) {
@@ -71,6 +85,25 @@ func PickNamed[T any](t testing.TB, rows []T, names ...string) []T {
 func Sample[T any](t testing.TB, items []T, n int) []T {
 	t.Helper()
 	return PickRows(t, EveryNth(t, items, n), items)
+}
+
+// SampleIndexed is Sample for a sweep that derives a seed or size from an index. It yields each item with its index in
+// items, which is the same in every tier.
+func SampleIndexed[T any](t testing.TB, items []T, n int) iter.Seq2[int, T] {
+	t.Helper()
+	indexes := make([]int, len(items))
+	for i := range indexes {
+		indexes[i] = i
+	}
+	sample := Sample(t, indexes, n)
+
+	return func(yield func(int, T) bool) {
+		for _, i := range sample {
+			if !yield(i, items[i]) {
+				return
+			}
+		}
+	}
 }
 
 // EveryNth returns the quick rows of Sample, even with SYNOD_LONG or -run. A test whose quick form has seeds

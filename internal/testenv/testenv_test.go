@@ -66,6 +66,20 @@ func TestQuickSampleLogsWhatItLeavesOut(t *testing.T) {
 	}
 }
 
+func TestSampledItemKeepsItsIndex(t *testing.T) {
+	quick := startedWith(t, "", "")
+	var indexes []int
+	for i, item := range testenv.SampleIndexed(quick, items, 3) {
+		if item != items[i] {
+			t.Errorf("got the item %d with the index %d, want %d", item, i, items[i])
+		}
+		indexes = append(indexes, i)
+	}
+	if want := testenv.Sample(quick, items, 3); !slices.Equal(indexes, want) {
+		t.Errorf("got the indexes %v, want %v", indexes, want)
+	}
+}
+
 func TestLongOrNamedTestRunsAllRows(t *testing.T) {
 	for _, c := range []struct{ long, pattern string }{{"1", ""}, {"", "Captions"}, {"1", "^(TestA|TestB)$"}} {
 		test := startedWith(t, c.long, c.pattern)
@@ -74,6 +88,9 @@ func TestLongOrNamedTestRunsAllRows(t *testing.T) {
 		}
 		if got := testenv.PickRows(test, items[:1], items); !slices.Equal(got, items) {
 			t.Errorf("%+v: got the rows %v, want %v", c, got, items)
+		}
+		if got := testenv.PickCase("quick", "long"); got != "long" {
+			t.Errorf("%+v: got the %s case, want the long one", c, got)
 		}
 	}
 }

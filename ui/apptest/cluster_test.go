@@ -288,7 +288,7 @@ func TestEveryProtocolRunsUnderRandomKeys(t *testing.T) {
 		return slices.Contains([]string{"q", "i", "w", "W", "D", "K", "ctrl+c", "ctrl+z", "ctrl+p", "U"}, k)
 	})
 	keys = append(keys, slices.Repeat([]string{"x", "d", "c", "n", "1", "2", "enter", "esc", "space"}, 6)...)
-	for i, protocol := range testenv.Sample(t, presets.Protocols(), 24) {
+	for i, protocol := range testenv.SampleIndexed(t, presets.Protocols(), 24) {
 		if protocol.Outside {
 			continue
 		}

@@ -36,13 +36,11 @@ var telltaleRecordings = []string{
 // The recordings since 2026-12-26 were made by hand. The others replay a scenario, and add one branch.
 func TestEntrancesAgreeOnRecordedExperiments(t *testing.T) {
 	var paths []string
-	for _, name := range testenv.Sample(t, telltaleRecordings, 5) {
+	for _, name := range testenv.EveryNth(t, telltaleRecordings, 5) {
 		paths = append(paths, releasedRecordings+name+".synod")
 	}
-	if testenv.Long() {
-		paths, _ = filepath.Glob(releasedRecordings + "2026-12-2[89]/*.synod")
-	}
-	checkEntrances(t, paths, testenv.Pick(1, 2))
+	all, _ := filepath.Glob(releasedRecordings + "2026-12-2[89]/*.synod")
+	checkEntrances(t, testenv.PickRows(t, paths, all), testenv.PickCase(1, 2))
 }
 
 //synod:release

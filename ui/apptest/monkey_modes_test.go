@@ -106,7 +106,7 @@ func (m *monkey) actKeepingEditedRun() {
 // With each mode on top of a lecture, at a stop, a summary or a contrast, nothing panics and the recording replays.
 func TestRandomKeysInALectureInPairOfModes(t *testing.T) {
 	t.Chdir(t.TempDir()) // some keys write files
-	for i, mode := range testenv.Sample(t, screenModes, 5) {
+	for i, mode := range testenv.SampleIndexed(t, screenModes, 5) {
 		for _, presses := range testenv.PickRows(t, []int{4 + i%4}, []int{1, 4, 5, 6, 7, 14, 15}) {
 			t.Run(fmt.Sprint(mode.name, ", ", presses), func(t *testing.T) {
 				synctest.Test(t, func(t *testing.T) {

@@ -31,8 +31,9 @@ func TestRandomKeysOnEveryPreset(t *testing.T) {
 	})
 	keys = append(keys, "enter", "enter", "enter", "right", "right", "down", "down", "left", "left", "x", "d", "s")
 	presses := testenv.Pick(40, 120)
-	for i, preset := range samplePresets(t, 60) {
-		t.Run(preset.Name, func(t *testing.T) {
+	for i, name := range testenv.SampleIndexed(t, presetNames(), 60) {
+		t.Run(name, func(t *testing.T) {
+			preset, _ := presets.Find(name)
 			rng := rand.New(rand.NewPCG(uint64(i), 7))
 			p := start(t, 80+rng.IntN(60), 24+rng.IntN(30), Options{Open: preset.Script, NoRecord: true, Motion: true, Layout: tui.Layouts[rng.IntN(2)]})
 			for range presses {

@@ -10,6 +10,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/screen/part/runview"
 	"synod/ui/tui"
@@ -107,7 +108,7 @@ func TestLinksFollowTheSettings(t *testing.T) {
 // At every step of every scenario, each host has a card, and the narration or the open question can be
 // read in full.
 func TestNetworkLayoutHasRoomForEveryScenario(t *testing.T) {
-	for i, preset := range samplePresets(t, 200) {
+	for i, preset := range testenv.SampleIndexed(t, allPresets(), 200) {
 		size := [][2]int{{80, 24}, {120, 40}, {80, 24}, {100, 30}}[i%4]
 		p := start(t, size[0], size[1], Options{Open: preset.Script, Name: preset.Name, NoRecord: true, Layout: "network"})
 		opensOnHistory := strings.Contains(preset.Script.Print(), "\nshow grid\n")

@@ -230,8 +230,8 @@ func TestOwnLectureArrivesInEveryFormat(t *testing.T) {
 }
 
 func TestChaptersChangeNoCaptionOfAnAnimation(t *testing.T) {
-	format, _ := clip.FindFormat(testenv.Pick("txt", "cast"), "")
-	top := testenv.Pick(captionTop, captionTop+1) // a cast has no key bar
+	format, _ := clip.FindFormat(testenv.PickCase("txt", "cast"), "")
+	top := testenv.PickCase(captionTop, captionTop+1) // a cast has no key bar
 	for _, protocol := range testenv.Sample(t, []string{"paxos", "quorum"}, 2) {
 		lecture, bare := improviseLecture(t, protocol)
 		got := readRows(filmOf(t, clipOf(t, lecture, format), format), top, top+captionRows-1)

@@ -77,7 +77,7 @@ func TestCounterexamplesRespectTheBounds(t *testing.T) {
 		}
 
 		for flags, pattern := range forbidden {
-			doc, _ := checkFirst(t, question+" --max-states "+testenv.Pick("2000 ", "20000 ")+flags)
+			doc, _ := checkFirst(t, question+" --max-states "+testenv.PickCase("2000 ", "20000 ")+flags)
 			steps := slices.DeleteFunc(doc.Trace, func(step string) bool { return strings.HasPrefix(step, "dup ") })
 			if regexp.MustCompile(pattern).MatchString(strings.Join(steps, "\n") + "\n") {
 				t.Errorf("%s %s: got %q, want no run beyond the bound", question, flags, steps)

@@ -56,7 +56,7 @@ func TestKafkaFlushNamesOnlyItsNewestRecords(t *testing.T) {
 
 func TestMarkdownNamesEachNewEntryOfALongLogOnce(t *testing.T) {
 	for _, system := range testenv.PickRows(t, []string{"multi-paxos"}, []string{"multi-paxos", "zookeeper"}) {
-		out, err := synodProcess(t, "export", recordMinutes(t, system, testenv.Pick(1, 8)), "--format", "md").Output()
+		out, err := synodProcess(t, "export", recordMinutes(t, system, testenv.PickCase(1, 8)), "--format", "md").Output()
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -16,7 +16,7 @@ import (
 // explicit duplicates, and ends with the same node states and facts.
 func TestEverySetRunReplaysOnABag(t *testing.T) {
 	rng := rand.New(rand.NewPCG(3, 4))
-	copies, each := 0, testenv.Pick(1, 8)
+	copies, each := 0, testenv.PickCase(1, 8)
 	for _, p := range testenv.Sample(t, allPresets(), 16) {
 		for range each {
 			start := searchStart(t, p)

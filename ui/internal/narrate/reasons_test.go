@@ -34,7 +34,7 @@ func checkRuleConditions(t *testing.T, multiple, idle int) {
 			files := slices.DeleteFunc(slices.Clone(all), func(f presets.Preset) bool { return f.Script.Head.Protocol != p.Name })
 			const quickWalks, stride = 2, 12
 			walks := 3 + 30/max(1, len(files)) // more walks per file if there are few files
-			walks = testenv.Pick(quickWalks, multiple*walks)
+			walks = testenv.PickCase(quickWalks, multiple*walks)
 			for _, f := range testenv.Sample(t, files, stride) {
 				rc.checkScript(f, walks)
 			}

@@ -30,9 +30,9 @@ func describeReader(r *session.Reader) string {
 // exercise.
 func TestReturnRestoresPlace(t *testing.T) {
 	testenv.NeedLong(t, "it sweeps over the course")
-	rng := rand.New(rand.NewPCG(7, 7))
-	for _, l := range presets.Course() {
+	for i, l := range presets.Course() {
 		t.Run(l.ID, func(t *testing.T) {
+			rng := rand.New(rand.NewPCG(7, uint64(i)))
 			dir := t.TempDir()
 			recorded := func(p presets.Preset) (*session.Session, error) {
 				s, err := openPreset(p)

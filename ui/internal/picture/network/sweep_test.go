@@ -256,7 +256,7 @@ func TestFrameCostDoesNotGrow(t *testing.T) {
 			var allocations []float64
 			c := runCluster(t, name, 0)
 			// By step 4,500 the logs fill their cards, and values such as naan12 are long enough to be shortened.
-			for _, steps := range []int{4500, testenv.Pick(6000, 13500)} {
+			for _, steps := range []int{4500, testenv.PickCase(6000, 13500)} {
 				for c.line.Cursor().Step < steps {
 					c.advance(time.Second)
 				}

@@ -59,7 +59,7 @@ func forEachRun(t *testing.T, check func(t *testing.T, begin func() *session.Ses
 		}
 	}
 
-	for i, p := range testenv.Sample(t, allPresets(), 12) {
+	for i, p := range testenv.SampleIndexed(t, allPresets(), 12) {
 		if lesson := p.Script.Head.Lesson; lesson.ID != "" || lesson.Goal != "" || p.Script.Choices() == 0 {
 			continue
 		}
