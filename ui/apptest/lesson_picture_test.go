@@ -6,24 +6,18 @@ import (
 	"testing"
 
 	"synod/internal/testenv"
-	"synod/ui/internal/session"
 )
 
-// A symbol in the narration is also in the picture.
-func TestNarrationUsesOnlySymbolsThatAreDrawn(t *testing.T) {
-	testenv.NeedLong(t, "it goes through every lesson")
-	symbol := regexp.MustCompile(`[●○]+|[★♥♛▸▶◆▼✂⊘]|\w+ \w+ ← \w+`)
-	for _, l := range allLessons() {
-		t.Run(l.ID, func(t *testing.T) {
-			for p := openLesson(t, 80, 24, l.ID, Options{NoRecord: true}); p.reader().Card().Kind != session.RecapCard; p.completeCard() {
-				text, screen := p.reader().Card().Text, oneLine(p.cardText())
-				for _, s := range symbol.FindAllString(text, -1) {
-					if strings.Count(screen, s) <= strings.Count(text, s) {
-						t.Errorf("the picture has no %q for: %s", s, text)
-					}
-				}
-			}
-		})
+var narratedSymbol = regexp.MustCompile(`[●○]+|[★♥♛▸▶◆▼✂⊘]|\w+ \w+ ← \w+`)
+
+// expectSymbolsDrawn checks that each symbol in the card's narration is also in its picture.
+func (p *program) expectSymbolsDrawn() {
+	p.t.Helper()
+	text, screen := p.reader().Card().Text, oneLine(p.cardText())
+	for _, s := range narratedSymbol.FindAllString(text, -1) {
+		if strings.Count(screen, s) <= strings.Count(text, s) {
+			p.t.Errorf("the picture has no %q for: %s", s, text)
+		}
 	}
 }
 
