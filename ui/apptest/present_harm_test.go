@@ -18,16 +18,8 @@ func presenterText(frame string) string {
 	return strings.Join(strings.Fields(largeLetters.ReplaceAllString(text, "")), " ")
 }
 
-// forEachPresentedStep calls check at each step of some scenarios, and of a sample of the others, unless a question
-// takes the place of the step's text.
-func forEachPresentedStep(t *testing.T, names []string, check func(t *testing.T, p *program)) {
-	for _, name := range presetNames() {
-		if !slices.Contains(names, name) {
-			names = append(names, name)
-		}
-	}
-
-	for _, name := range testenv.PickRows(t, names[:1], names) {
+func TestPresenterStatesEachViolationAndWhatARuleOffDoes(t *testing.T) {
+	for _, name := range testenv.PickRows(t, []string{"votes-added-up", "raft-stale-config"}, presetNames()) {
 		t.Run(name, func(t *testing.T) {
 			p := openPresetWith(t, 80, 24, name, Options{Layout: "presenter"})
 			run := p.m.app.RunScreen.Run()
@@ -36,51 +28,52 @@ func forEachPresentedStep(t *testing.T, names []string, check func(t *testing.T,
 					p.press(p.answerKey())
 				}
 				p.press("l")
-				if !run.Lesson.HasOpenQuestion() {
-					check(t, p)
+				if !run.Lesson.HasOpenQuestion() { // it would take the place of the step's text
+					p.expectViolationStated()
+					p.expectActionWithRuleOffStated()
 				}
 			}
 		})
 	}
 }
 
-// A step's further violations may not fit beside large letters.
-func TestPresenterStatesTheViolationOfEachStep(t *testing.T) {
-	names := []string{"votes-added-up", "tail-violation", "naive-quorum", "naive-paxos", "overlap-is-no-order"}
-	forEachPresentedStep(t, names, func(t *testing.T, p *program) {
-		events := narrate.Tell(p.session().Timeline.Cursor()).Events
-		first := slices.IndexFunc(events, func(e narrate.Event) bool { return e.Kind == narrate.Violated && !e.IsAside })
-		if first < 0 {
-			return
-		}
+// expectViolationStated checks that the presenter's text has the step's first violation. Further ones may not fit beside
+// large letters.
+func (p *program) expectViolationStated() {
+	p.t.Helper()
+	events := narrate.Tell(p.session().Timeline.Cursor()).Events
+	first := slices.IndexFunc(events, func(e narrate.Event) bool { return e.Kind == narrate.Violated && !e.IsAside })
+	if first < 0 {
+		return
+	}
 
-		property := engine.Property{Name: events[first].Name, Breach: events[first].Anomaly}
-		if want := "✗ " + property.Broke() + ":"; !strings.Contains(presenterText(p.screenText()), want) {
-			t.Errorf("got\n%s\nwant %q", p.screenText(), want)
-		}
-	})
+	property := engine.Property{Name: events[first].Name, Breach: events[first].Anomaly}
+	if want := "✗ " + property.Broke() + ":"; !strings.Contains(presenterText(p.screenText()), want) {
+		p.t.Errorf("got\n%s\nwant %q", p.screenText(), want)
+	}
 }
 
-func TestPresenterTellsWhatANodeDoesWithARuleOff(t *testing.T) {
-	forEachPresentedStep(t, []string{"raft-stale-config", "raft-log-lost"}, func(t *testing.T, p *program) {
-		step := p.session().Timeline.Cursor().Explain()
-		if step == nil || p.m.app.RunScreen.Run().IsAnnouncing() {
-			return
-		}
-		off := rulescenario.RulesOff(step.From.System())
-		if !slices.ContainsFunc(step.Whys, func(why engine.Why) bool { return slices.Contains(off, why.Rule) }) {
-			return
-		}
+// expectActionWithRuleOffStated checks that the presenter's text says once what the node does, if the step involves a
+// rule that is off.
+func (p *program) expectActionWithRuleOffStated() {
+	p.t.Helper()
+	step := p.session().Timeline.Cursor().Explain()
+	if step == nil || p.m.app.RunScreen.Run().IsAnnouncing() {
+		return
+	}
+	off := rulescenario.RulesOff(step.From.System())
+	if !slices.ContainsFunc(step.Whys, func(why engine.Why) bool { return slices.Contains(off, why.Rule) }) {
+		return
+	}
 
-		for want := range prose.Sentences(narrate.Step(step).Did) {
-			if !strings.Contains(presenterText(p.screenText()), want) {
-				t.Errorf("got\n%s\nwant %q", p.screenText(), want)
-			}
+	for want := range prose.Sentences(narrate.Step(step).Did) {
+		if !strings.Contains(presenterText(p.screenText()), want) {
+			p.t.Errorf("got\n%s\nwant %q", p.screenText(), want)
 		}
-		if sentence := findRepeatedSentence(p.screenText()); sentence != "" {
-			t.Errorf("got %q twice in\n%s", sentence, p.screenText())
-		}
-	})
+	}
+	if sentence := findRepeatedSentence(p.screenText()); sentence != "" {
+		p.t.Errorf("got %q twice in\n%s", sentence, p.screenText())
+	}
 }
 
 func TestPresenterNamesTheRuleThatIsOff(t *testing.T) {
