@@ -329,7 +329,7 @@ func (p *program) paste(text string) *program {
 	return p
 }
 
-// stepTo presses the forward key until the run is at a step. TestForwardKeyDoesWhatTheScreenAnnounces accounts for the
+// stepTo presses the forward key until the run is at a step. pressForwardAsAnnounced accounts for the
 // presses that take none.
 func (p *program) stepTo(step int) *program {
 	p.t.Helper()

@@ -37,10 +37,26 @@ func (p *program) readToEnd() (texts []string) {
 		if strings.Contains(screen, "goes to the start.") {
 			p.t.Fatalf("got a message before the end:\n%s", screen)
 		}
-		p.press("l")
+		p.pressForwardAsAnnounced()
 	}
 	p.t.Fatalf("got no end:\n%s", p.screenText())
 	return nil
+}
+
+// pressForwardAsAnnounced presses →. While the script has steps left, a press that takes none must turn an announced page,
+// ask an announced question, or deal with the open one.
+func (p *program) pressForwardAsAnnounced() {
+	p.t.Helper()
+	s := p.session()
+	before, at := p.screenText(), s.Timeline.Cursor()
+	hasStepsLeft, isAsking := s.NextUnrevealedMove() != nil, s.Lesson.HasOpenQuestion()
+	isAnnounced := strings.Contains(before, "→ read on (") || strings.Contains(before, "→ a question about this step")
+
+	after := p.press("right").screenText()
+	hasReason := p.session().Timeline.Cursor() != at || isAnnounced || isAsking
+	if hasStepsLeft && (after == before || !hasReason) {
+		p.t.Errorf("got a press without a step or a reason, from\n%s\nto\n%s", before, after)
+	}
 }
 
 // expectAllText checks that texts has each sentence of the script's notes, questions and explanations, in order.
@@ -191,20 +207,4 @@ func TestJumpToTheEndOfAWhatIfSaysThatItEnds(t *testing.T) {
 
 func TestPromptForASecondRunSaysWhatItIsFor(t *testing.T) {
 	openPresetWith(t, 80, 24, "basic-paxos", Options{NoRecord: true}).press("B").expect("Compare this run with", "network=set")
-}
-
-// A press of the forward key that takes no step must turn an announced page, ask an announced question, or deal with the
-// open one.
-func TestForwardKeyDoesWhatTheScreenAnnounces(t *testing.T) {
-	for _, preset := range samplePresets(t, 120) {
-		p := openPreset(t, 80, 24, preset.Name)
-		for n := 0; n < 40 && p.session().NextUnrevealedMove() != nil; n++ {
-			before, at, isAsking := p.screenText(), p.session().Timeline.Cursor(), p.session().Lesson.HasOpenQuestion()
-			isAnnounced := strings.Contains(before, "→ read on (") || strings.Contains(before, "→ a question about this step")
-			after := p.press("right").screenText()
-			if hasMoved := p.session().Timeline.Cursor() != at; after == before || !(hasMoved || isAnnounced || isAsking) {
-				t.Errorf("%s: got a press without a step or a reason, from\n%s\nto\n%s", preset.Name, before, after)
-			}
-		}
-	}
 }
