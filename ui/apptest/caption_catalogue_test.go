@@ -39,7 +39,14 @@ func TestCaptionCatalogue(t *testing.T) {
 		if tr.seed == *catalogueSeed+1 {
 			c.comparisonsLeft = 3
 		}
-		tr.play(t, c.addFrame)
+
+		checksPicture := slices.Contains(storeConfigs, tr.config) && tr.seed < *catalogueSeed+3
+		tr.play(t, func(p *program, stop tourStop) {
+			c.addFrame(p, stop)
+			if checksPicture {
+				p.expectTruePicture(stop.path)
+			}
+		})
 	}
 	watchOpening(t, *catalogueSeed, c.addFrame)
 	watchPaxosOpening(t, c.addFrame)
