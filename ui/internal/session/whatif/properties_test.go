@@ -158,6 +158,9 @@ func TestSidesGetTheSameRequestsAndEndAsPlayingOnAndUndoingDo(t *testing.T) {
 		s := begin()
 		injectFaults(s, random, 1+random.IntN(4))
 		c := s.Inquiry.CompareWithoutFaults()
+		if testenv.Long() {
+			wantSameComparisonAfterSaving(t, s, c)
+		}
 		if c == nil { // the fault was that of another branch of the script
 			return
 		}
@@ -180,31 +183,27 @@ func TestSidesGetTheSameRequestsAndEndAsPlayingOnAndUndoingDo(t *testing.T) {
 	})
 }
 
-func TestComparisonSurvivesSaving(t *testing.T) {
-	testenv.NeedLong(t, "it saves and compares many experiments")
-	forEachRun(t, func(t *testing.T, begin func() *session.Session, random *rand.Rand) {
-		s := begin()
-		injectFaults(s, random, 1+random.IntN(4))
-		want := s.Inquiry.CompareWithoutFaults()
-		saved, err := s.Journal.Snapshot()
-		if err != nil {
-			t.Fatal(err)
-		}
-		if want == nil {
-			return
-		}
+// wantSameComparisonAfterSaving checks that s can be saved, and that the file gives the comparison want, if there is one.
+func wantSameComparisonAfterSaving(t *testing.T, s *session.Session, want *whatif.ComparedRuns) {
+	t.Helper()
+	saved, err := s.Journal.Snapshot()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if want == nil {
+		return
+	}
 
-		reopened := open(t, saved, "")
-		reopened.PlayTo(session.AtEnd)
-		if recfile.IsTrimmed(&saved.Head) { // the file ends on the branch of its trim, which an earlier fault has left
-			reopened.Jump(recfile.PointLike(reopened.Timeline.Start(), s.Timeline.Cursor()))
-		}
-		reopened.Sim.Settings = s.Sim.Settings
-		got := reopened.Inquiry.CompareWithoutFaults()
-		if got == nil || got.Headline != want.Headline || len(got.Faults) != len(want.Faults) {
-			t.Fatalf("got %+v, want %q, from:\n%s", got, want.Headline, saved.Print())
-		}
-	})
+	reopened := open(t, saved, "")
+	reopened.PlayTo(session.AtEnd)
+	if recfile.IsTrimmed(&saved.Head) { // the file ends on the branch of its trim, which an earlier fault has left
+		reopened.Jump(recfile.PointLike(reopened.Timeline.Start(), s.Timeline.Cursor()))
+	}
+	reopened.Sim.Settings = s.Sim.Settings
+	got := reopened.Inquiry.CompareWithoutFaults()
+	if got == nil || got.Headline != want.Headline || len(got.Faults) != len(want.Faults) {
+		t.Fatalf("got %+v, want %q, from:\n%s", got, want.Headline, saved.Print())
+	}
 }
 
 func TestDroppingAMessageWithoutEffectChangesNoOutcome(t *testing.T) {
