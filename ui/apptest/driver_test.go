@@ -479,11 +479,13 @@ func (p *program) expectNot(texts ...string) *program {
 	return p
 }
 
+// removeWrapping removes the spaces, line breaks and borders that wrapping may add to a text.
+var removeWrapping = strings.NewReplacer(" ", "", "\n", "", "│", "", "┃", "", "▌", "").Replace
+
 // expectWrapped is expect for a text that may be wrapped over several rows.
 func (p *program) expectWrapped(text string) *program {
 	p.t.Helper()
-	squeeze := strings.NewReplacer(" ", "", "\n", "", "│", "", "┃", "", "▌", "").Replace
-	if screen := p.screenText(); !strings.Contains(squeeze(screen), squeeze(text)) {
+	if screen := p.screenText(); !strings.Contains(removeWrapping(screen), removeWrapping(text)) {
 		p.t.Fatalf("want %q on the screen, got:\n%s", text, screen)
 	}
 	return p

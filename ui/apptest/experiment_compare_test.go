@@ -262,7 +262,7 @@ func TestCoverHidesTheStepOfBothRuns(t *testing.T) {
 func TestScenarioTextUsesTheNamesOfThePicture(t *testing.T) {
 	testenv.NeedLong(t, "it reads every scenario")
 
-	for _, p := range presets.All() {
+	for _, p := range allPresets() {
 		w, err := p.Script.World(presets.Protocols())
 		if err != nil {
 			t.Fatal(err)

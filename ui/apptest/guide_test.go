@@ -91,7 +91,7 @@ func TestGuideFirstLectureGoesOnAfterACrash(t *testing.T) {
 func TestGuideLecturerReturnsFromAWhatIf(t *testing.T) {
 	testenv.NeedLong(t, "it gives a lecture")
 	synctest.Test(t, func(t *testing.T) {
-		p := openPresetWith(t, 80, 24, presets.All()[0].Name, Options{Layout: "presenter"}).press("pgdown", "pgdown")
+		p := openPresetWith(t, 80, 24, allPresets()[0].Name, Options{Layout: "presenter"}).press("pgdown", "pgdown")
 		p.press("x", "2", "space").waitFor("✗ down").waitFor("★ chosen")
 		p.press("home").expectNot("✗ down").expect("Back at the script")
 	})

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"synod/internal/testenv"
-	"synod/presets"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/session"
 	"synod/ui/internal/text/textwidth"
@@ -43,7 +42,7 @@ func TestLessonsPictureIsCloseAboveItsPanel(t *testing.T) {
 
 func TestAnswerDoesNotMoveItsQuestion(t *testing.T) {
 	testenv.NeedLong(t, "it goes through a lesson")
-	for _, lesson := range presets.Course() {
+	for _, lesson := range allLessons() {
 		for _, size := range [][2]int{{80, 24}, {120, 35}} {
 			p := openLesson(t, size[0], size[1], lesson.ID, Options{NoRecord: true})
 			for r := p.reader(); r.Card().Kind != session.ExerciseCard && r.Card().Kind != session.RecapCard &&

@@ -89,7 +89,7 @@ func TestHomeReturnsFromVariant(t *testing.T) {
 //synod:release
 func TestEveryRuleToggleGivesReplayableRun(t *testing.T) {
 	testenv.NeedLong(t, "it replays scenarios under every switch")
-	for i, preset := range presets.All() {
+	for i, preset := range allPresets() {
 		if i%24 != 0 {
 			continue
 		}

@@ -40,7 +40,7 @@ func TestKeysNamedInScenariosWork(t *testing.T) {
 	testenv.NeedLong(t, "it reads every scenario")
 
 	pressed := 0
-	for _, preset := range presets.All() {
+	for _, preset := range allPresets() {
 		for _, mention := range findKeyMentions(preset) {
 			pressed++
 			t.Run(preset.Name, func(t *testing.T) {
@@ -58,7 +58,7 @@ func TestKeysNamedInScenariosWork(t *testing.T) {
 
 // Each key that a lesson names works on the card that names it.
 func TestKeysNamedInLessonsWork(t *testing.T) {
-	for _, lesson := range presets.Course() {
+	for _, lesson := range allLessons() {
 		var mentions []keyMention
 		if lesson.ID == "L1" { // the card adds this one, for the line "try crash"
 			mentions = append(mentions, keyMention{phrase: "x crash N1", key: "x"})
