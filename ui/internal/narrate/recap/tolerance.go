@@ -24,7 +24,16 @@ func (s Summary) DescribeAdoption() string {
 // ExplainTolerance returns who can get a quorum despite a crash or a cut. If none is left, it returns who has got one despite
 // an earlier fault, or else that the leader has stayed. It may return "".
 func (s Summary) ExplainTolerance() string {
+	if w := s.End.State(); hasOutage(w) && sparesServers(w) { // the quorum was never in question
+		return s.describeRemainingQuorum()
+	}
 	return cmp.Or(DescribeCapacity(s.End.State()), s.describeRemainingQuorum(), s.describeSteadyLeader())
+}
+
+// sparesServers reports whether no link is cut in w, and only clients are down.
+func sparesServers(w *engine.World) bool {
+	isDownServer := func(n engine.NodeSpec) bool { return !w.Up(n.ID) && !w.System().Role(n.ID).Client }
+	return len(w.Cuts()) == 0 && !slices.ContainsFunc(w.System().Nodes(), isDownServer)
 }
 
 // describeSteadyLeader returns a sentence if the leader from before the first partition still leads without another election,

@@ -373,6 +373,18 @@ func TestClusterThatServesReadsIsBlockedOnlyForWrites(t *testing.T) {
 	expectText(t, closeAndCheck(t, experiment{config: "gfs", seed: 1, lines: lines + "; c2 read; play 10"}.perform(t)), "for writes.", "✓")
 }
 
+func TestCrashOfAClientNeedsNoQuorumAsItsReason(t *testing.T) {
+	x := experiment{config: "zookeeper", seed: 1, lines: "play 20; c1 lock door; play 15; c2 lock door; play 8; crash c1; play 70"}
+	expectText(t, closeAndCheck(t, x.perform(t)), "got the lock", "majority")
+}
+
+func TestHandoffThatReplicasIgnoreIsNoCopy(t *testing.T) {
+	x := experiment{config: "cassandra", seed: 9, lines: "partition dev4 c1; c1 put seat amy via dev4 at ONE; play 10; " +
+		"c2 put seat bob via dev2 at ONE; play 10; heal; play 20; c1 get seat via dev4 at ALL; play 15"}
+	end := x.perform(t).Timeline.Cursor()
+	expectText(t, recap.TraceWrite(end, end.State().History().Ops()[0]).Predicate, "then overwritten", "handoff")
+}
+
 func TestQuorumOfAnotherProposerExplainsNoTolerance(t *testing.T) {
 	x := experiment{config: "paxos", seed: 14, lines: "P1 propose pear; step 6; delay P1>A1 accept; delay P1>A2 accept; delay P1>A3 accept; " +
 		"P2 propose fig; play 8; delay P1>A1 accept; delay P1>A2 accept; delay P1>A3 accept; play 15"}
