@@ -3,6 +3,7 @@ package whatif
 import (
 	"synod/engine"
 	"synod/ui/internal/freeplay/sim"
+	"synod/ui/internal/narrate/recap"
 )
 
 // Only tests call these methods. In an export_test.go they would make the tests compile every package above this
@@ -22,5 +23,7 @@ func (c *ComparedRuns) Calls() (calls [2][]engine.Choice) {
 // ChangedRun returns the end of the run with the faults.
 func (c *ComparedRuns) ChangedRun() sim.Fork { return c.runs.changed.Fork }
 
-// AttributesLead reports whether the faults that are marked as enough are so for the first finding, and not for a later one.
-func (c *ComparedRuns) AttributesLead() bool { return c.runs.attributed == 0 }
+// AttributedFinding returns the finding for which the marked faults are enough, and whether that is the first. There must be one.
+func (c *ComparedRuns) AttributedFinding() (f recap.Finding, isFirst bool) {
+	return c.runs.caused[c.runs.attributed].Findings[0], c.runs.attributed == 0
+}

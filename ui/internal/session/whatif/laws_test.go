@@ -327,15 +327,26 @@ func (q *inquiry) checkChosenValue() {
 	}
 }
 
-// checkSufficientFaults checks law 4 for the request that the headline is about.
+// checkSufficientFaults checks law 4 for the request or the takeover that the marked faults are said to be enough for.
 func (q *inquiry) checkSufficientFaults() {
 	faults := q.comparison.Faults
 	namesFaults := slices.ContainsFunc(faults, func(f whatif.Fault) bool { return f.IsEnough })
-	if !namesFaults || strings.Contains(q.comparison.Scope, "This covers") || q.comparison.Findings[0].Request == nil || !q.comparison.AttributesLead() {
+	if !namesFaults || strings.Contains(q.comparison.Scope, "This covers") {
 		return
 	}
 
 	onlyNamed := q.repeatWith(func(number int) bool { return number <= len(faults) && faults[number-1].IsEnough })
+	attributed, isFirst := q.comparison.AttributedFinding()
+	if attributed.Kind == recap.Takeover {
+		hasTakeover := func(variation uint64) bool { return countReigns(onlyNamed(variation).State()) > 1 }
+		if !slices.ContainsFunc([]uint64{0, 1, 2, 3}, hasTakeover) {
+			q.findings[isEnough] = "no real run has a takeover"
+		}
+	}
+	if !isFirst || attributed.Request == nil {
+		return
+	}
+
 	for _, row := range q.rows {
 		if !row.IsCited || row.Cells[0].Answer == row.Cells[1].Answer {
 			continue

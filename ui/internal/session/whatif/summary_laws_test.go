@@ -115,13 +115,14 @@ func (a *audit) checkHeadline(headline string, lead recap.Statement, findings []
 	}
 }
 
-// mayNeedNoFault reports whether a statement is about siblings, or about requests that had all ended before the first fault.
+// mayNeedNoFault reports whether a statement is about siblings among automatic clients, or about requests that had all ended before the first fault.
 func (a *audit) mayNeedNoFault(st recap.Statement) bool {
 	beforeFaults := a.session.Inputs.ListFaults(a.session.Timeline.Cursor())[0].Before.State()
 	isLater := func(f recap.Finding) bool {
 		return f.Request == nil || cmp.Or(findByID(beforeFaults, f.Request.Last().ID), &engine.Op{}).ReturnIndex() <= 0
 	}
-	return st.Kind() == recap.Siblings || ((st.Kind() == recap.Failed || st.Kind() == recap.Retried) && !slices.ContainsFunc(st.Findings, isLater))
+	isOfAutomaticClients := st.Kind() == recap.Siblings && a.session.Sim.Clients
+	return isOfAutomaticClients || ((st.Kind() == recap.Failed || st.Kind() == recap.Retried) && !slices.ContainsFunc(st.Findings, isLater))
 }
 
 // checkComparison checks that a comparison has the outage that only the run with the faults has, and a finding if they have

@@ -368,9 +368,15 @@ func TestClosingNamesEveryRecordThatAReadHasReturned(t *testing.T) {
 }
 
 func TestClusterThatServesReadsIsBlockedOnlyForWrites(t *testing.T) {
-	const lines = "play 5; c1 append oak; play 15; crash master; play 70; c1 append elm; play 30"
-	expectText(t, closeAndCheck(t, experiment{config: "gfs", seed: 1, lines: lines}.perform(t)), "is blocked.", "for writes")
-	expectText(t, closeAndCheck(t, experiment{config: "gfs", seed: 1, lines: lines + "; c2 read; play 10"}.perform(t)), "for writes.", "✓")
+	const withoutMaster = "play 5; c1 append oak; play 15; crash master; play 70; c1 append elm; play 30"
+	for _, c := range []struct{ config, lines, want string }{
+		{"gfs", withoutMaster, "is blocked."},
+		{"gfs", withoutMaster + "; c2 read; play 10", "is blocked for writes."},
+		{"gfs", withoutMaster + "; c2 read; play 10; crash CS1; crash CS2; crash CS3", "is blocked."},
+		{"etcd", "play 15; c1 put x oak; play 10; crash S1; crash S2; c1 get x via S3; play 20; c2 peek x via S3; play 4", "is blocked."},
+	} {
+		expectText(t, closeAndCheck(t, experiment{config: c.config, seed: 1, lines: c.lines}.perform(t)), c.want, "✓")
+	}
 }
 
 func TestCrashOfAClientNeedsNoQuorumAsItsReason(t *testing.T) {

@@ -88,7 +88,7 @@ func TestClosingOfALogSaysWhatCameOfAFault(t *testing.T) {
 		{"raft", "partition OLD; 25s", "The former leader S1 has not stepped down."},
 		{"multi-paxos", "partition OLD; 25s", "The former leader S1 has not stepped down."},
 		{"raft pre-vote=true", "partition S2; 30s; heal; 30s", "✓ No request failed."},
-		{"multi-paxos", "crash OLD; 30s", "✓ No request failed. Fault: S1 crashed. Because of the crash, S2 took over. The new leader S2 has every committed entry."},
+		{"multi-paxos", "crash OLD; 30s", "✓ No request failed. Fault: S1 crashed. Because of the crash, S2 took over. The new leader S2 has every committed entry. Clients timed out "},
 		{"multi-paxos", "partition OLD; 25s", "The leader S2 reaches a majority (S2, S3)"},
 		{"multi-paxos", paxosWrite + "; call c2 put x fig9 via NEW; 8s", "c1's put(x, plum9) is still waiting. Cause: S1 and c1 were cut off."},
 		{"multi-paxos", paxosWrite + "; call c2 put x fig9 via NEW; 8s; heal; 30s", "x ends as plum9. Cause: S1 and c1 were cut off for a while. Without the partition, it could have ended as fig9."},
@@ -138,6 +138,10 @@ func TestClosingDoesNotMislead(t *testing.T) {
 			"raft", 3, "10s; crash S5; 5s; restart S5; 6s; crash S1; 20s; crash S3; 3s; crash S2; 20s; restart S1; 25s",
 			"The leader changed twice.", "took over",
 		},
+		"all writes": {
+			"raft", 3, "10s; crash S5; 5s; restart S5; 6s; crash S1; 20s; crash S3; 3s; crash S2; 20s; restart S1; 25s",
+			") and 1 other request got no result", "✓",
+		},
 		"one reason for many failures": {
 			"quorum", 9, "10s; crash dev2; crash dev3; 60s; restart dev2; restart dev3; 20s",
 			"when retried. Cause: B and C crashed and restarted. The cluster was blocked for 60 s. At step 13 the reason was “Only A is up, and W = 2”.",
@@ -145,7 +149,8 @@ func TestClosingDoesNotMislead(t *testing.T) {
 		},
 		"a failure before an outage": {
 			"quorum", 3, "clients off; partition c1; call c1 get k via dev1; 15s; heal; crash dev2; crash dev3; 5s; restart dev2",
-			"The request to A was lost, because the link from c1 to A was cut. Because B crashed and restarted, and C crashed, the cluster was blocked", "✓",
+			"c1's get(k) failed. Cause: c1 was cut off for a while. Other faults: B crashed and restarted; C crashed. " +
+				"The request to A was lost, because the link from c1 to A was cut. Because B crashed and restarted, and C crashed, the cluster was blocked", "✓",
 		},
 		"a violation that no client notices": {
 			"write-all stale=empty", 41, "20s; crash R1; 25s; restart R1; 30s", "✗ R1 has lost pear, tea, which it knew to be committed", "✓",
@@ -494,5 +499,5 @@ func TestClientWhoseUnlockGotNoAnswerIsNotMistaken(t *testing.T) {
 	if holders := listHolders(s.Timeline.Cursor().State()); !slices.Contains(holders, "c2") {
 		t.Fatalf("the holders are %v, want c2 among them", holders)
 	}
-	expectText(t, closeAndCheck(t, s), "c2's unlock()", "wrongly")
+	expectText(t, closeAndCheck(t, s), "c2's unlock() got no result", "wrongly")
 }

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"fmt"
 	"math/bits"
 	"regexp"
@@ -151,7 +152,7 @@ func (o *oracle) countDelayed() int {
 // checkFaults returns what is wrong with the line about the faults, in any of its lengths.
 func (o *oracle) checkFaults() (problems []string) {
 	if o.hasDelays() { // they are no steps, and the replays below cannot repeat them
-		return nil
+		return o.checkFaultsBesideDelays()
 	}
 	if (o.faults == nil) != (o.closing.faultLines == nil) {
 		return []string{fmt.Sprintf("%d faults have %d lines", len(o.faults), len(o.closing.faultLines))}
@@ -178,6 +179,20 @@ func (o *oracle) checkFaults() (problems []string) {
 		}
 	}
 	return problems
+}
+
+// checkFaultsBesideDelays returns what is wrong with the other faults in the longest line about a run with delays.
+func (o *oracle) checkFaultsBesideDelays() []string {
+	m := faultLinePattern.FindStringSubmatch(cmp.Or(o.closing.faultLines...))
+	if m == nil {
+		return []string{fmt.Sprintf("%q has no known form", o.closing.faultLines)}
+	}
+
+	isDelay := func(clause string) bool { return strings.Contains(clause, " was delayed") }
+	if named := slices.DeleteFunc(append(expandClauses(m[4]), expandClauses(m[2])...), isDelay); !o.areClausesOf(named, o.faults) {
+		return []string{fmt.Sprintf("%q differs from the faults %q", m[0], prose.FormatEach(o.faults, o.tellFault))}
+	}
+	return nil
 }
 
 // isHarmed reports whether a run has the kind of harm that a statement is about.
