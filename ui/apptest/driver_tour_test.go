@@ -22,7 +22,7 @@ var (
 	storeConfigs = []string{
 		"quorum", "quorum r=1 w=1", "quorum r=1 w=3", "quorum versions=lww", "quorum versions=lww r=1 w=1",
 		"quorum versions=vectors", "quorum nodes=5 stand-in=fallback", "quorum nodes=6", "quorum nodes=5 n=5 r=3 w=3",
-		"cassandra", "cassandra nodes=6 centres=2 r=2 w=2", "riak", "riak pw=2",
+		"cassandra", "cassandra nodes=6 centres=2", "cassandra nodes=6 centres=2 r=2 w=2", "riak", "riak pw=2",
 	}
 )
 
