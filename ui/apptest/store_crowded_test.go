@@ -78,7 +78,7 @@ func TestCoordinatorNamesTheClientThatItHasNotHeardFrom(t *testing.T) {
 }
 
 func TestLocalViewKeepsTheDirectionOfAClientsExchange(t *testing.T) {
-	openPreset(t, 80, 24, "five-split-store").stepTo(26).press("f").expect("said get", "was sent reply (2)")
+	openPreset(t, 80, 24, "five-split-store").stepTo(26).press("f").expect("said get", "was sent 2 values")
 }
 
 func TestServerAboveAWallKeepsItsTimer(t *testing.T) {

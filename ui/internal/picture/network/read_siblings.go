@@ -56,6 +56,15 @@ func (n *Network) versionPayloads(versions []engine.Version) []string {
 	return []string{listed + " " + vector, counted + " " + vector, number + " " + vector, number + vector, counted, number}
 }
 
+func countValues(versions []engine.Version) (n int) {
+	for _, v := range versions {
+		if v.Value != "" {
+			n++
+		}
+	}
+	return n
+}
+
 // hasSiblings reports whether a message carries several versions.
 func hasSiblings(chip *engine.Chip) bool { return len(chip.Versions) > 1 }
 
