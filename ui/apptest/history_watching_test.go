@@ -190,6 +190,12 @@ func (h *historyTrial) checkLink(file string, c *runContent) *runContent {
 	for _, stop := range c.doc.Tour(rundoc.View{Untrimmed: true, SkipFalseStarts: true}).Stops {
 		isReplayed[pathOf(stop.At)] = true
 	}
+	events := slices.AppendSeq(slices.Collect(maps.Values(c.notes)), maps.Keys(c.faults))
+	for _, stop := range c.doc.Tour(rundoc.View{Untrimmed: true}).Stops { // no way to a note or a fault is a false start
+		if p := pathOf(stop.At); slices.ContainsFunc(events, p.leadsTo) {
+			isReplayed[p] = true
+		}
+	}
 	want := slices.DeleteFunc(slices.Sorted(maps.Keys(c.steps)), func(p stepPath) bool {
 		return !isReplayed[p] || (!c.trim.shows(p) && !p.leadsTo(c.trim.through))
 	})
