@@ -41,7 +41,7 @@ func (s Summary) Explain(f Finding) string {
 			return JoinSentences(s.explainFailure(f), NameNode(w, f.Request[0].Client)+" sent "+f.Subject+" again")
 		}
 	case Redelivery:
-		return s.describeRemedies()
+		return s.explainRedelivery(f)
 	case OtherChoice:
 		return s.explainDefeat(f.Instead)
 	case Waiting:

@@ -28,16 +28,34 @@ func (s Summary) AddRemedies(tolerance string) string {
 	return JoinSentences(tolerance, s.describeRemedies())
 }
 
-// describeRemedies returns sentences on how the cluster has made up for its faults, or "". They quote the first steps that
-// have applied one of [declare.Display.Remedies], or else name a restarted server that has caught up.
-func (s Summary) describeRemedies() string {
-	first := slices.IndexFunc(s.line[1:], isDisturbance)
-	if first < 0 {
-		return ""
+// remedy is a step that has applied one of [declare.Display.Remedies].
+type remedy struct {
+	at   *timeline.Point
+	step *engine.Step
+	why  engine.Why
+}
+
+// quote returns the first sentence of the rule's caption, with the step.
+func (r remedy) quote() string {
+	caption, _ := prose.CutSentence(explain.CaptionRule(r.step, r.why))
+	return strings.TrimSuffix(caption, ".") + " (step " + narrate.FormatCount(r.at.Step) + ")."
+}
+
+// findRemedies yields the remedies among the steps that follow the first fault.
+func (s Summary) findRemedies(yield func(remedy) bool) {
+	rules, first := declare.Of(s.End.State().System()).Remedies, slices.IndexFunc(s.line[1:], isDisturbance)
+	if rules == nil || first < 0 {
+		return
 	}
 
 	steps := s.line[1+first:]
-	return cmp.Or(quoteRemedies(steps[:min(len(steps), maxTracedSteps)]), s.describeCatchUp())
+	for _, p := range steps[:min(len(steps), maxTracedSteps)] {
+		step := cmp.Or(p.Explain(), &engine.Step{})
+		i := slices.IndexFunc(step.Whys, func(why engine.Why) bool { return slices.Contains(rules, why.Rule) })
+		if i >= 0 && !yield(remedy{p, step, step.Whys[i]}) {
+			return
+		}
+	}
 }
 
 // isDisturbance reports whether the step to p loses or duplicates a message, or begins or ends a crash or a cut.
@@ -45,26 +63,36 @@ func isDisturbance(p *timeline.Point) bool {
 	return p.Choice.Verb == engine.DropMsg || p.Choice.Verb == engine.DupMsg || changesOutage(p)
 }
 
-// quoteRemedies returns the captions of the first steps that apply different remedies, each with its step.
-func quoteRemedies(steps []*timeline.Point) string {
-	unseen := slices.Clone(declare.Of(steps[0].State().System()).Remedies)
-	var sentences []string
-	for _, p := range steps {
-		if len(unseen) == 0 || len(sentences) == maxRemedies {
+// describeRemedies returns sentences on how the cluster has made up for its faults, or "". They quote the first remedies of
+// different rules, or else name a restarted server that has caught up.
+func (s Summary) describeRemedies() string {
+	var rules, sentences []string
+	for r := range s.findRemedies {
+		if !slices.Contains(rules, r.why.Rule) {
+			rules, sentences = append(rules, r.why.Rule), append(sentences, r.quote())
+		}
+		if len(sentences) == maxRemedies {
 			break
 		}
-
-		step := cmp.Or(p.Explain(), &engine.Step{})
-		i := slices.IndexFunc(step.Whys, func(why engine.Why) bool { return slices.Contains(unseen, why.Rule) })
-		if i < 0 {
-			continue
-		}
-
-		caption, _ := prose.CutSentence(explain.CaptionRule(step, step.Whys[i]))
-		sentences = append(sentences, strings.TrimSuffix(caption, ".")+" (step "+narrate.FormatCount(p.Step)+")")
-		unseen = slices.DeleteFunc(unseen, func(id string) bool { return id == step.Whys[i].Rule })
 	}
-	return JoinSentences(sentences...)
+	return cmp.Or(JoinSentences(sentences...), s.describeCatchUp())
+}
+
+// explainRedelivery quotes the first remedy that is about the message of a finding, after the one that has led to it.
+// It may return "".
+func (s Summary) explainRedelivery(f Finding) string {
+	var previous *remedy
+	for r := range s.findRemedies {
+		switch {
+		case !slices.Contains(r.why.Args, f.Subject):
+			previous = &r
+		case previous != nil && previous.why.Rule != r.why.Rule:
+			return JoinSentences(previous.quote(), r.quote())
+		default:
+			return r.quote()
+		}
+	}
+	return ""
 }
 
 // describeCatchUp returns a sentence on the last server that has restarted with a lag, if that is over. Otherwise it returns "".
