@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine/script"
+	"synod/engine/timeline"
 	"synod/ui/internal/session/rundoc"
 	"synod/ui/internal/storage/recfile"
 )
@@ -202,7 +203,7 @@ func (r *editRetaker) retakeHeader(names *script.Names) {
 
 	start, doc := s.Timeline.Start(), s.History.Doc()
 	trim, old := s.History.Opened().TrimEvenIfResting(), doc.TrimEvenIfResting()
-	if recfile.HasUnsavedTrim(r.recording) {
+	if recfile.HasUnsavedTrim(r.recording) || (trim.Through == nil && hasRestingTrim(r.recording, start)) {
 		trim = rundoc.Open(r.recording, start.State()).TrimEvenIfResting()
 		if trim.Through != nil {
 			trim.Through = recfile.PointLike(start, trim.Through)
@@ -218,4 +219,14 @@ func (r *editRetaker) retakeHeader(names *script.Names) {
 	if trim != old {
 		s.Journal.ReplaceTrim(trim)
 	}
+}
+
+// hasRestingTrim reports whether the steps of a log's trim are undone. Saving leaves such a trim out of the file, so only the log has it.
+func hasRestingTrim(log *script.Script, start *timeline.Point) bool {
+	if !slices.ContainsFunc(log.Entries, recfile.IsAppliedTrim) {
+		return false
+	}
+
+	doc := rundoc.Open(log, start.State())
+	return doc.Trim().Through == nil && doc.TrimEvenIfResting().Through != nil
 }
