@@ -385,7 +385,9 @@ func requestClaims() []claim {
 			}
 			return len(o.listFailures()) == 0 && number(m[2]) > 0 && number(m[2]) <= len(slices.DeleteFunc(slices.Clone(o.end.Line()), isOther))
 		}},
-		{`Clients timed out (.+)\.`, func(o *oracle, m []string) bool { return o.isTrue("No request failed, but clients timed out " + m[1] + ".") }},
+		{`Clients timed out (.+)\.`, func(o *oracle, m []string) bool {
+			return o.isTrue("No request failed, but clients timed out " + m[1] + ".")
+		}},
 		{`(✓ )?No request failed after the (?:first )?\w+\.`, func(o *oracle, _ []string) bool {
 			return len(o.listFailures()) > 0 && !o.hasStepDuringFailure(func(p *timeline.Point, _ *engine.Op) bool { return p.Step >= o.faults[0].Step })
 		}},
