@@ -78,8 +78,10 @@ func (s *Shown) Source() Source {
 }
 
 // SetSource replaces the playlist, which the lecturer may have edited during a break. A scene that was shown stays in the
-// hand-out even if its entry is gone.
+// hand-out even if its entry is gone, but a slide that was reworded has only its new text.
 func (s *Shown) SetSource(source Source) {
+	s.rewordSlides(source.Entries)
+
 	scenes := make([]*shownScene, len(source.Entries))
 	isNew := map[*shownScene]bool{}
 	for i, entry := range source.Entries {
@@ -103,6 +105,35 @@ func (s *Shown) SetSource(source Source) {
 
 	s.state.Title, s.state.File, s.state.Scenes = source.Title, cmp.Or(source.File, s.state.File), scenes
 	s.isChanged = true
+}
+
+// rewordSlides gives each slide that the entries lack the text of the new slide that has replaced it. That is the one with the
+// same title or, if the playlist is as long as before, the one at the same index.
+func (s *Shown) rewordSlides(entries []string) {
+	scenes := s.listScenes()
+	isNewSlide := func(entry string) bool {
+		return slideTitle(entry) != "" && !slices.ContainsFunc(s.state.Scenes, func(scene *shownScene) bool { return scene.Entry == entry })
+	}
+	isLostSlide := func(entry string) bool { return slideTitle(entry) != "" && !slices.Contains(entries, entry) }
+
+	for _, scene := range scenes {
+		i := slices.IndexFunc(entries, func(entry string) bool { return slideTitle(entry) == slideTitle(scene.Entry) && isNewSlide(entry) })
+		if i >= 0 && isLostSlide(scene.Entry) {
+			scene.Entry = entries[i]
+		}
+	}
+	for i, scene := range scenes {
+		if len(entries) == len(scenes) && isLostSlide(scene.Entry) && isNewSlide(entries[i]) {
+			scene.Entry = entries[i]
+		}
+	}
+}
+
+// slideTitle returns the title of the slide in an entry, or "" if the entry is a run.
+func slideTitle(entry string) string {
+	line, _, _ := strings.Cut(entry, "\n")
+	title, _ := cutSlideMark(line)
+	return title
 }
 
 // listScenes returns a scene for each entry of the playlist.

@@ -21,3 +21,25 @@ func TestHandOutKeepsWhatWasShownBeforeThePlaylistWasEdited(t *testing.T) {
 		t.Errorf("got the hand-out %q, want %q", got, want)
 	}
 }
+
+func TestHandOutHasARewordedSlideOnce(t *testing.T) {
+	const slide = "== Qourums\n== They overlap."
+	for name, c := range map[string]struct{ edited, want []string }{
+		"title":    {[]string{"== Quorums", "a", "== End"}, []string{"== Quorums", "a", "== End"}},
+		"text":     {[]string{"== New", "== Qourums\n== Two meet.", "a", "== End"}, []string{"== New", "== Qourums\n== Two meet.", "a", "== End"}},
+		"deleted":  {[]string{"a", "== End"}, []string{slide, "a", "== End"}},
+		"replaced": {[]string{"b", "a", "== End"}, []string{slide, "b", "a", "== End"}},
+		"another":  {[]string{"a", "== New", "== End"}, []string{slide, "a", "== New", "== End"}},
+	} {
+		s := NewShown(Source{Entries: []string{slide, "a", "== End"}})
+		s.Add(0, "", false)
+		s.SetSource(Source{Entries: c.edited})
+		for i := range c.edited {
+			s.Add(i, "", false)
+		}
+
+		if got := s.listHandOut().Entries; !slices.Equal(got, c.want) {
+			t.Errorf("%s: got the hand-out %q, want %q", name, got, c.want)
+		}
+	}
+}
