@@ -16,13 +16,16 @@ import (
 // answers and the steps of the exercise.
 func (r *Reader) Place() userdata.Place {
 	if r.parent != nil {
-		return r.parent.Place()
+		at := r.parent.Place()
+		at.Found = "" // the counterexample is not saved, so only another search shows the rest of it
+		return at
 	}
 	r.recordingPath = cmp.Or(r.Run.Journal.Path(), r.recordingPath) // remember it for after the recording is closed
 	at := userdata.Place{Scene: r.Lesson.Scenes[r.Scene].Name, Card: r.CardIndex(), Run: r.recordingPath, At: r.Run.Timeline.Cursor().ID()}
 	x := &r.Run.Lesson.exercise
 	at.Hints, at.Given, at.Guide = x.helped, x.hints, x.guide
 	at.Seen, at.Of = r.Progress()
+	at.Found = r.Run.Lesson.Trials[r.Card().Entry]
 	return at
 }
 
@@ -121,7 +124,7 @@ func ReopenAtPlace(
 		return nil, "", err
 	}
 	if to.Card >= 0 && r.Lesson.Scenes[scene].Name == to.Scene && !r.isOfThisWording(to) {
-		to.Card = r.nearestCard(to)
+		to.Card, to.Found = r.nearestCard(to), ""
 	}
 	create := r.Run.Journal.Create // the replayed steps are already on disk; the next step starts a new file
 	r.Run.Journal.Create = nil
@@ -163,6 +166,9 @@ func ReopenAtPlace(
 	x.helped, x.hints, x.guide = to.Hints, to.Given, to.Guide
 	r.markDoneBefore(to.Card)
 	r.showCard(to.Card)
+	if trial := r.PendingTrial(); trial != nil && to.Found != "" && msg == "" {
+		r.Run.Lesson.Trials[trial] = to.Found
+	}
 	r.Run.Journal.Create = create
 	return r, msg, nil
 }

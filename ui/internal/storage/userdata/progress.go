@@ -40,6 +40,7 @@ type Place struct {
 	Hints int    `json:"hints,omitempty"` // hints used in the exercise
 	Given int    `json:"given,omitempty"` // how many of those were for the current state
 	Guide int    `json:"guide,omitempty"` // the index of that state in the lesson's guide
+	Found string `json:"found,omitempty"` // the result of the card's search, if that has finished
 }
 
 // Done records a solved exercise.
