@@ -306,3 +306,24 @@ func TestQuittingWarnsOfNoEditsThatALaterVisitHasSaved(t *testing.T) {
 		})
 	}
 }
+
+func TestProjectorSaysNothingOfEditsThatAreKept(t *testing.T) {
+	for layout, wantsMessage := range map[string]bool{"presenter": false, tui.Layouts[0]: true} {
+		inEmptyHome(t, func(t *testing.T) {
+			_ = os.WriteFile("talk.synod", []byte(writtenTalk), 0o600)
+			o := optionsToOpen(t, "talk.synod")
+			o.Layout = layout
+			o.Playlist = []tui.Scene{{Name: o.Name, Script: o.Open}, {Name: "one-round", Script: builtInScript("one-round")}}
+
+			p := start(t, 100, 32, o).press(`"`).submit("Mine.").press(")")
+			if got := strings.Contains(p.screenText(), "Your edits"); got != wantsMessage {
+				t.Errorf("the layout %s mentions the edits = %t, want %t", layout, got, wantsMessage)
+			}
+
+			p.press("(").expect("Mine.").quit()
+			if got := strings.Join(*p.m.app.UnsavedEdits, ""); !strings.Contains(got, "not saved in talk.synod") {
+				t.Errorf("the layout %s warns %q on exit, want a warning about talk.synod", layout, got)
+			}
+		})
+	}
+}

@@ -72,12 +72,18 @@ func (a *app) noteUnsavedEdits(r *runview.Run) {
 		return
 	}
 
-	a.editNews = narrate.Clean(a.preserveEdits(r))
+	news := narrate.Clean(a.preserveEdits(r))
+
+	// A class need not read about edits that are in the lecture's recordings.
+	isInLecture := a.runScreen.IsPresenting() && a.runScreen.CurrentScene() != nil
+	if !isInLecture || r.Journal.LatestPath() == "" {
+		a.editNews = news
+	}
 
 	// The message is repeated on exit, unless it only names the recording, whose path is printed then anyway.
 	namesOnlyRecording := r.Document.Origin != document.UserFile && r.Journal.LatestPath() != ""
-	if !namesOnlyRecording && !slices.Contains(a.unsavedEdits, a.editNews) {
-		a.unsavedEdits = append(a.unsavedEdits, a.editNews)
+	if !namesOnlyRecording && !slices.Contains(a.unsavedEdits, news) {
+		a.unsavedEdits = append(a.unsavedEdits, news)
 	}
 	r.MarkSaved()
 }
