@@ -289,6 +289,28 @@ func TestLastRereadsThePlaylistAfterALookAtAnotherFile(t *testing.T) {
 	c.must(c.start("Corrected", "open", "--last").send("q").cmd.Wait())
 }
 
+func TestRunWithOtherSettingsIsStillOfItsFile(t *testing.T) {
+	testenv.NeedLong(t, "it starts several programs in terminals")
+	c := newClassroom(t)
+	week1, week2 := filepath.Join(t.TempDir(), "talk.synod"), filepath.Join(t.TempDir(), "talk.synod")
+	for _, file := range []string{week1, week2} {
+		c.must(os.WriteFile(file, []byte("synod: 1\nprotocol: paxos\n---\ncall P1 propose pear\ndeliver P1>A1\n"), 0o600))
+	}
+	sit := func(keys, want string, args ...string) {
+		t.Helper()
+		p := c.start("A1", args...).send(keys)
+		if got := p.redraw(); !strings.Contains(got, want) {
+			t.Fatalf("synod %s shows %q, want %q", args, got, want)
+		}
+		c.must(p.send("q").cmd.Wait())
+	}
+
+	sit("l:set acceptors=4\r\r:crash A4\r", "A4 crashes", "open", week1)
+	sit(":set acceptors=5\r\r:crash A5\r", "A5 crashes", "open", week1, "--last")
+	sit("l:crash A2\r", "A2 crashes", "open", week2)
+	sit("", "A5 crashes", "open", week1, "--last")
+}
+
 func TestReleasedHandOutOfAnUnfinishedClassEndsWhereTheClassDid(t *testing.T) {
 	testenv.NeedLong(t, "it hands out a class")
 	c := newClassroom(t)

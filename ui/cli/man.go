@@ -155,6 +155,7 @@ var fileEntries = [][2]string{
 	{"$XDG_DATA_HOME/synod/recordings/", "The recordings of recent runs."},
 	{"$XDG_DATA_HOME/synod/course.json", "Progress in the course."},
 	{"$XDG_DATA_HOME/synod/playlist", "The playlist to which synod open --last returns."},
+	{"$XDG_DATA_HOME/synod/sources", "The file that each recording is a run of, for synod open FILE --last."},
 	{"$XDG_CACHE_HOME/synod/web/", "The web app, if synod has had to compile it. It can be deleted."},
 }
 

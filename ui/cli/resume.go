@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"synod/engine/script"
+	"synod/ui/internal/session/document"
 	"synod/ui/internal/storage/playlist"
 	"synod/ui/internal/storage/runname"
 	"synod/ui/internal/storage/userdata"
@@ -23,6 +24,9 @@ func (a *app) rememberSource(arg string) {
 		kept = t.Name
 	case t.IsFile() && isRegularFile(t.Name):
 		kept, _ = filepath.Abs(t.Name)
+		if !userdata.IsSameFile(kept, t.Name) { // the name has ".." after a linked folder
+			kept = userdata.RealPath(t.Name)
+		}
 	}
 	a.screen.opened = kept
 
@@ -39,21 +43,20 @@ func (a *app) findLastRun(name string) (*playlist.Shown, []userdata.Recording, e
 		return findLastLecture(recordings), recordings, err
 	}
 
-	_, runName, list, err := a.loadScriptOrPlaylist(name)
+	s, runName, list, err := a.loadScriptOrPlaylist(name)
 	if err != nil {
 		return nil, nil, err
 	}
 
 	var lecture *playlist.Shown
-	if list != nil {
+	if list == nil {
+		recordings = newRunFinder(s, runName, userdata.ReadSources()).findRuns(recordings)
+	} else {
 		lecture = findLectureOf(a.screen.shown.Source())
+		recordings = slices.DeleteFunc(recordings, func(r userdata.Recording) bool {
+			return lecture == nil || filepath.Base(r.Path) != filepath.Base(lecture.Position().Recording)
+		})
 	}
-	recordings = slices.DeleteFunc(recordings, func(r userdata.Recording) bool {
-		if list == nil {
-			return !r.Of(runName)
-		}
-		return lecture == nil || filepath.Base(r.Path) != filepath.Base(lecture.Position().Recording)
-	})
 
 	switch {
 	case lecture == nil && len(recordings) == 0:
@@ -169,17 +172,19 @@ func (a *app) loadKeptSource(lecture *playlist.Shown, recording string) (s *scri
 // has it. It reopens a playlist at that entry. lecture is the one in which r was made, or nil.
 func (a *app) restoreSource(r *userdata.Recording, lecture *playlist.Shown) *script.Script {
 	file, name, list := a.loadKeptSource(lecture, r.Path)
-	if list != nil || !r.Of(name) {
+	sources := userdata.ReadSources()
+	isOfFile := list == nil && file != nil && !document.IsAutomatic(file.File) && newRunFinder(file, name, sources).mayBeRun(*r)
+	if !isOfFile {
 		file = nil
 	}
 
 	index := -1
 	if lecture != nil {
-		list = a.restoreLecture(lecture, list, findSceneOf(r, list) >= 0)
+		list = a.restoreLecture(lecture, list, findSceneOf(r, list, sources) >= 0)
 		index = lecture.IndexOf(r.Path)
 	}
 	if index < 0 { // r is from plain mode or an earlier release, or its entry has been edited
-		index = findSceneOf(r, list)
+		index = findSceneOf(r, list, sources)
 	}
 	if index < 0 || list == nil {
 		a.screen.shown = nil
@@ -212,7 +217,7 @@ func (a *app) restoreLecture(lecture *playlist.Shown, kept []tui.Scene, sharesSc
 	return list
 }
 
-// findSceneOf returns the index of the first scene that has a recording's name, or -1.
-func findSceneOf(r *userdata.Recording, list []tui.Scene) int {
-	return slices.IndexFunc(list, func(s tui.Scene) bool { return r.Of(s.Name) })
+// findSceneOf returns the index of the first scene that a recording may be a run of, or -1.
+func findSceneOf(r *userdata.Recording, list []tui.Scene, sources userdata.Sources) int {
+	return slices.IndexFunc(list, func(s tui.Scene) bool { return newRunFinder(s.Script, s.Name, sources).mayBeRun(*r) })
 }

@@ -23,6 +23,8 @@ type Journal struct {
 	LacksEdit  bool        // RestoreRecording may have had to leave out an edit of that recording
 	closedPath string      // that of the run's own, once it is closed
 
+	source *userdata.Source // for a variant, that of the run which it was made from; otherwise nil
+
 	problem      string // the first error of the entries that have been revealed since it was reported
 	failures     int    // how many of all revealed entries have failed
 	notice       string // their first notice
@@ -144,7 +146,7 @@ func (j *Journal) syncFile() {
 		j.partText = recfile.ContinuationHeader(j.log.Bytes()[:j.headerLen], j.Disk.Path())
 		j.partFrom = j.partEnds[j.part]
 		j.part++
-		j.Disk = userdata.NewJournal(j.Create)
+		j.Disk = userdata.NewJournal(j.withSource(j.Create))
 	}
 	j.WriteErr = j.Disk.Keep(j.fileText())
 }
@@ -162,8 +164,36 @@ func (j *Journal) ensureFile() {
 	if j.Create == nil || j.Disk != nil {
 		return
 	}
-	j.Disk = userdata.NewJournal(j.Create)
+	j.Disk = userdata.NewJournal(j.withSource(j.Create))
 	j.syncFile()
+}
+
+// withSource returns a function that calls create, and saves what the new recording is a run of.
+func (j *Journal) withSource(create func() (*os.File, error)) func() (*os.File, error) {
+	return func() (*os.File, error) {
+		f, err := create()
+		if err == nil {
+			j.findSource().Keep(f.Name())
+		}
+		return f, err
+	}
+}
+
+// findSource returns the file or the built-in scenario that the session is a run of.
+func (j *Journal) findSource() userdata.Source {
+	s := j.session.Script
+	switch {
+	case j.source != nil:
+		return *j.source
+	case s.BuiltIn:
+		return userdata.Source{IsKnown: true}
+	}
+
+	source := userdata.SourceAt(s.File)
+	if source.File == "" && j.Resumed != "" { // the script may be a variant, which has no file
+		return userdata.SourceAt(j.Resumed)
+	}
+	return source
 }
 
 // ensureFileForProgress is ensureFile for whatever moves a run on without being the user's own work.

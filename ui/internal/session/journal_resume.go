@@ -202,6 +202,7 @@ func (j *Journal) Resume(v *Variant, old *Session) {
 	s.Lesson.Score = old.Lesson.Score
 	s.Inquiry.Yield = old.Inquiry.Yield
 	s.Inputs.ContinuesScripts = old.Inputs.ContinuesScripts
+	j.source = new(old.Journal.findSource())
 	j.ensureFile()
 
 	s.Begin()

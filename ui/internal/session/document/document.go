@@ -200,7 +200,7 @@ func isReadAs(text []byte, want *rundoc.Doc, addition rundoc.Addition) bool {
 }
 
 // IsAt reports whether path names the document's file.
-func (d *Document) IsAt(path string) bool { return path == d.Path || isSameFile(path, d.Path) }
+func (d *Document) IsAt(path string) bool { return path == d.Path || userdata.IsSameFile(path, d.Path) }
 
 // IsRewritten reports whether saving has changed the file since it was opened.
 func (d *Document) IsRewritten() bool { return !bytes.Equal(d.source, d.onDisk) }

@@ -60,13 +60,7 @@ func isBuiltInName(name string) bool {
 // IsAutomatic reports whether a path is in the folder of automatic recordings.
 func IsAutomatic(path string) bool {
 	target, _ := filepath.EvalSymlinks(path) // a new file has none
-	return isSameFile(filepath.Dir(cmp.Or(target, path)), userdata.Folder())
-}
-
-func isSameFile(a, b string) bool {
-	x, _ := os.Stat(a) // SameFile is false for nil
-	y, _ := os.Stat(b)
-	return os.SameFile(x, y)
+	return userdata.IsSameFile(filepath.Dir(cmp.Or(target, path)), userdata.Folder())
 }
 
 func listFile() string { return filepath.Join(filepath.Dir(userdata.Folder()), "files") }
@@ -93,7 +87,7 @@ func AddToSaved(path string) error {
 	if err := os.MkdirAll(filepath.Dir(listFile()), 0o700); err != nil {
 		return err
 	}
-	others := slices.DeleteFunc(readList(), func(other string) bool { return other == path || isSameFile(other, path) })
+	others := slices.DeleteFunc(readList(), func(other string) bool { return other == path || userdata.IsSameFile(other, path) })
 	return userdata.Replace(listFile(), userdata.Text(strings.Join(append([]string{path}, others...), "\n")+"\n"))
 }
 
@@ -112,7 +106,7 @@ func Rename(path, name string) (string, error) {
 		folder = filepath.Join(filepath.Dir(userdata.Folder()), "saved")
 	}
 	renamed := filepath.Join(folder, name+Extension)
-	isItself := strings.EqualFold(renamed, path) && isSameFile(renamed, path) // also on a disk that ignores case
+	isItself := strings.EqualFold(renamed, path) && userdata.IsSameFile(renamed, path) // also on a disk that ignores case
 	if _, err := os.Lstat(renamed); err == nil && !isItself {
 		return "", fmt.Errorf("%s already exists; choose another name", name+Extension)
 	}

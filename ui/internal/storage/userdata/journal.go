@@ -84,6 +84,7 @@ func (j *Journal) RankBehind(path string) error {
 	if err := os.Rename(j.path, older); err != nil {
 		return err
 	}
+	ReadSources().Of(j.path).Keep(older)
 	j.path = older
 	return nil
 }

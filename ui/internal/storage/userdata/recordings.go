@@ -118,5 +118,5 @@ func Last() (Recording, error) {
 	return all[0], nil
 }
 
-// Of reports whether r is a recording of the named scenario or file.
+// Of reports whether r is named after a scenario or a file. Only its Source tells files of one name apart.
 func (r *Recording) Of(name string) bool { return r.Name == sanitizeName(name) }
