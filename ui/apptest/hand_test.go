@@ -187,18 +187,28 @@ func (p *program) expectCalmLabels() {
 }
 
 func TestIdleClusterOfTheStartScreenWaitsForTheUser(t *testing.T) {
-	for _, habit := range [][]string{nil, {"space"}} {
-		synctest.Test(t, func(t *testing.T) {
-			p := startScreen(t, 80, 24, Options{NoRecord: true}).press("n").press(habit...)
-			p.press("n", "1", "enter").wait(10*time.Second).expectCursorAt(1).expect("paused", "1-3 deliver")
-			p.press("R", "n", "1", "enter").wait(10 * time.Second).expectCursorAt(1)
-			p.press("space").waitFor("pear chosen")
-		})
-	}
+	synctest.Test(t, func(t *testing.T) {
+		p := startScreen(t, 80, 24, Options{NoRecord: true}).press("n")
+		p.press("n", "1", "enter").wait(10*time.Second).expectCursorAt(1).expect("paused", "1-3 deliver")
+		p.press("R", "n", "1", "enter").wait(10 * time.Second).expectCursorAt(1)
+		p.press("space").waitFor("pear chosen")
+	})
 	synctest.Test(t, func(t *testing.T) {
 		p := startScreen(t, 80, 24, Options{NoRecord: true}).press("right", "right", "n").expect("Raft")
 		p.wait(time.Minute).expectCursorAt(0).press("space").waitFor("leader S")
 	})
+}
+
+func TestSpaceRunsTheIdleClusterBeforeItsFirstRequest(t *testing.T) {
+	for protocol := range 2 { // Paxos and the store
+		synctest.Test(t, func(t *testing.T) {
+			p := startScreen(t, 80, 24, Options{NoRecord: true}).repeat(protocol, "right").press("n").expect("‖ paused", "space run")
+			p.press("space").expect("○ idle", "space pause").press("space").expect("‖ paused", "space run")
+			if p.press("space", "n", "1", "enter").wait(10*time.Second).step() < 2 {
+				t.Errorf("got step %d, want the request to run:\n%s", p.step(), p.screenText())
+			}
+		})
+	}
 }
 
 func TestPausedClusterGivesNoForecast(t *testing.T) {

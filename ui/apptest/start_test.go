@@ -110,7 +110,7 @@ func TestPlayStartsTheWholeClusterAndThePreviewStaysSmall(t *testing.T) {
 
 func TestEscRemovesARefusalBeforeItLeavesTheRun(t *testing.T) {
 	for _, refused := range []string{"d", "backspace", "f9"} {
-		p := startScreen(t, 80, 24, Options{NoRecord: true}).press("n", "space", refused)
+		p := startScreen(t, 80, 24, Options{NoRecord: true}).press("n", refused)
 		refusal := p.m.app.Status()
 		if refusal == "" {
 			t.Fatalf("%s is not refused:\n%s", refused, p.screenText())
