@@ -126,6 +126,21 @@ func TestDigitDeliversInAScenarioOnlyWhileNumbersAreShown(t *testing.T) {
 	}
 }
 
+func TestTurnKeyAnswersWhereNoMessageHasANumber(t *testing.T) {
+	const answer = "No message has a number now, so 0 does nothing"
+	for _, layout := range []string{"network", "presenter"} {
+		openPresetWith(t, 80, 24, "basic-paxos", Options{Layout: layout}).stepTo(1).press("0").expect(answer).expectCursorAt(1)
+	}
+
+	recording := recordSample(t, "paxos", "whole").text
+	synctest.Test(t, func(t *testing.T) {
+		view(t, recording, Options{NoRecord: true, Replay: true}).press("space").wait(time.Second).press("0").expect(answer).expectTicking(true)
+	})
+	experiment(t, "paxos", tui.Simulation{Seed: 1}, func(p *program) {
+		p.press("n", "1", "enter", "0").expect("paused", "1-3 deliver").expectNot(answer)
+	})
+}
+
 func TestHintsNameTheTurnTheLearnerAndAWaitingRequest(t *testing.T) {
 	byHand(t, "paxos", "n 1 enter n 2 enter", func(p *program) {
 		p.expect("1-3 deliver P2's", "0 number P1's messages", "tab ")

@@ -24,7 +24,7 @@ import (
 // the picture, and no question, vote or lesson has those keys.
 func (p *plan) planHand(in *situation) {
 	r := in.run
-	isFreePlay := r.Mode.IsFreePlay() || r.InSandbox
+	isFreePlay := isInFreePlay(r)
 	isWatched := in.isExport || in.replayStep != nil || in.isOnRecording || in.config.isFilmed || in.config.Follower.InSync()
 	hasPart := r.Browsing || (!isWatched && (isFreePlay || r.HasLeftScript()))
 	isChoosing := hasPart && !in.isPlaying && !r.Running && r.View.Focus == pane.OnNext && !p.isSideViewFocused
@@ -42,6 +42,9 @@ func (p *plan) planHand(in *situation) {
 		return hand
 	})
 }
+
+// isInFreePlay reports whether a run has no script, or the user has switched its script off.
+func isInFreePlay(r *runview.Run) bool { return r.Mode.IsFreePlay() || r.InSandbox }
 
 // listShownNumbers returns the messages that the picture numbers. While a step is covered, it shows the state before it.
 func listShownNumbers(hand intervene.Hand, r *runview.Run) []engine.Choice {
@@ -142,8 +145,10 @@ func (s *Screen) passTurn() tea.Cmd {
 	hand := s.visibleHand()
 	row := findRow(s.run, hand.NextMessage)
 	switch {
-	case hand.Messages == nil:
+	case hand.Messages == nil && s.run.Running && isInFreePlay(s.run): // like any digit, it pauses to show the numbers
 		return s.Notify("")
+	case hand.Messages == nil:
+		return s.keepPlaying(msgNoTurn)
 	case hand.NextOwner == "":
 		return s.Notify(fmt.Sprintf(msgNoOtherTurn, hand.Owner))
 	case row < 0:
