@@ -266,6 +266,26 @@ func TestRacesOfTheThingsToTryAreWonByHand(t *testing.T) {
 	}
 }
 
+func TestHintCanBeFollowedFromItsPage(t *testing.T) {
+	startRace := func(p *program) *program { return p.press("!", "7", "H").expect("0 gives the") }
+	for keys, want := range map[string]string{
+		"0 1":         "deliver P1>A1 accept",
+		"H H 0 1":     "deliver P1>A1 accept",
+		"0 1 H 0 H 2": "deliver P2>A2 prepare",
+		"x 3":         "crash A3",
+		"1 H left":    "call P2 propose", // the hint after a lost race names that key
+		"enter":       "call P2 propose",
+		"backspace":   "call P2 propose",
+	} {
+		experiment(t, "paxos", tui.Simulation{Seed: 1, Clients: true}, func(p *program) {
+			startRace(p).press(strings.Fields(keys)...).expectLastStep(want).expectNot("Hint 1 of")
+		})
+	}
+	experiment(t, "quorum", tui.Simulation{Seed: 1, Clients: true}, func(p *program) {
+		p.press("!", "9", "H", "1", "H").expect("The first read must").press("0", "1").expectLastStep("deliver c2>dev1")
+	})
+}
+
 func TestNumbersAreOfferedOnlyBesideTheNetwork(t *testing.T) {
 	byHand(t, "paxos", "n 1 enter v", func(p *program) { p.expectNot("1-3 deliver").press("1").expectCursorAt(1) })
 }
