@@ -101,7 +101,7 @@ type Explainer interface {
 	Explain() tea.Cmd
 }
 
-// Summarizer is a Screen with so many keys that its menu has sections.
+// Summarizer is a Screen whose menu has sections, or marks the actions that are not possible now.
 type Summarizer interface {
 	MenuState() overlay.MenuState
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	faultkind "synod/ui/internal/narrate/fault"
 	"synod/ui/internal/narrate/outlook"
 )
 
@@ -15,21 +16,31 @@ const msgOpensSandbox = "The scenario does not include this fault, so this is fr
 // Inject takes the fault c for the user, and returns a message. If the scenario's fault model does not allow c, a
 // lesson or an exercise refuses it. Any other run takes it anyway, and switches to the sandbox if necessary.
 func (s *Session) Inject(c engine.Choice) string {
+	if refusal := s.ExplainRefusal(c); refusal != "" {
+		return refusal
+	}
+
+	fault, _ := s.Timeline.Cursor().World.Resolve(c) // fills in omitted details, which cannot fail for a legal choice
+	if faultModel := s.FaultModel(); s.isAllowedByModel(&faultModel, fault) {
+		return s.Take(fault).Text
+	}
+	return s.takeFaultOutsideModel(fault)
+}
+
+// ExplainRefusal returns why Inject would refuse c, or "" if it would take it.
+func (s *Session) ExplainRefusal(c engine.Choice) string {
 	w := s.Timeline.Cursor().World
 	if err := w.Legal(c); err != nil {
 		return err.Error()
 	}
-	fault, _ := w.Resolve(c) // fills in omitted details, which cannot fail for a legal choice
+	fault, _ := w.Resolve(c)
 
-	faultModel := s.FaultModel()
 	mayCrashClients := s.IsTimed() && outlook.FindStakes(w) != nil // otherwise they are outside the system, even in the sandbox
-	switch {
-	case s.isAllowedByModel(&faultModel, fault):
-		return s.Take(fault).Text
-	case s.RestrictsFaults(), crashesClient(w.System(), fault) && !mayCrashClients:
+	needsModel := s.RestrictsFaults() || (crashesClient(w.System(), fault) && !mayCrashClients)
+	if faultModel := s.FaultModel(); needsModel && !s.isAllowedByModel(&faultModel, fault) {
 		return s.explainDenial(fault, &faultModel)
 	}
-	return s.takeFaultOutsideModel(fault)
+	return ""
 }
 
 // crashesClient reports whether c is the crash of a host that runs only clients. c must name the host by its ID.
@@ -100,13 +111,21 @@ func (s *Session) explainDenial(c engine.Choice, menu *engine.Menu) string {
 		engine.DupMsg:    menu.Dups,
 		engine.CutLink:   menu.Cuts,
 	}
-	if budget := budgets[c.Verb]; budget > 0 && len(spent) >= budget {
-		return fmt.Sprintf(msgSpent, c.Verb, strings.Join(spent, ", "))
+	noun := c.Verb.String()
+	if kind := faultkind.Of(c.Verb); kind != nil {
+		noun = kind.Noun
 	}
-	if s.Lesson.IsInExercise() {
-		return fmt.Sprintf(msgNotInExercise, c.Verb)
+
+	isSameKind := func(other engine.Choice) bool { return other.Verb == c.Verb }
+	switch budget := budgets[c.Verb]; {
+	case budget > 0 && len(spent) >= budget:
+		return fmt.Sprintf(msgSpent, noun, strings.Join(spent, ", "))
+	case slices.ContainsFunc(s.Timeline.Cursor().World.Enabled(menu, nil), isSameKind):
+		return fmt.Sprintf(msgOnlyOthers, noun)
+	case s.Lesson.IsInExercise():
+		return fmt.Sprintf(msgNotInExercise, noun)
 	}
-	return "no " + c.Verb.String() + " is offered here; " + msgOpenSandbox
+	return "no " + noun + " is offered here; " + msgOpenSandbox
 }
 
 // isOffered reports whether menu enables c at the cursor, or the script takes c next. A cut may
@@ -133,22 +152,28 @@ func (s *Session) DropOrDuplicate(c engine.Choice, how engine.Verb) string {
 	return s.Inject(c)
 }
 
-// ToggleCrash crashes the host of node, or restarts it if it is down. If the only crash offered also
-// loses the disk, that one is taken.
+// ToggleCrash takes the CrashOf the host of node, or restarts that host if it is down.
 func (s *Session) ToggleCrash(node engine.NodeID) string {
 	w := s.Timeline.Cursor().World
 	host := w.System().HostOf(node)
 	if !w.HostUp(host) {
 		return s.Take(engine.Choice{Verb: engine.RestartHost, From: engine.NodeID(host)}).Text
 	}
-	c := engine.Choice{Verb: engine.CrashHost, From: engine.NodeID(host)}
-	if menu := s.FaultModel(); !s.isOffered(&menu, c) {
-		same := func(o engine.Choice) bool { return o.Verb == c.Verb && o.From == c.From }
-		if offers := w.Enabled(&menu, nil); slices.ContainsFunc(offers, same) {
-			c = offers[slices.IndexFunc(offers, same)]
+	return s.Inject(s.CrashOf(host))
+}
+
+// CrashOf returns the plain crash of a host or, if the only crash offered also loses the disk, that one.
+func (s *Session) CrashOf(host engine.HostID) engine.Choice {
+	c, menu := engine.Choice{Verb: engine.CrashHost, From: engine.NodeID(host)}, s.FaultModel()
+	if s.isOffered(&menu, c) {
+		return c
+	}
+	for _, offer := range s.Timeline.Cursor().World.Enabled(&menu, nil) {
+		if offer.Verb == c.Verb && offer.From == c.From {
+			return offer
 		}
 	}
-	return s.Inject(c)
+	return c
 }
 
 // ToggleCut cuts the link of the message that m would deliver, or heals it if it is cut.
@@ -170,21 +195,3 @@ func (s *Session) ToggleCut(m engine.Choice) string {
 	}
 	return s.Inject(c)
 }
-
-// OffersDrop reports whether the fault model allows message loss and a message is in flight.
-func (s *Session) OffersDrop() bool { return s.FaultModel().Drops != 0 && !s.isNetworkEmpty() }
-
-// OffersCut reports whether the fault model allows cutting links and a message is in flight.
-func (s *Session) OffersCut() bool { return s.FaultModel().Cuts != 0 && !s.isNetworkEmpty() }
-
-// OffersCrash reports whether the fault model allows a crash or a restart at the cursor.
-func (s *Session) OffersCrash() bool {
-	if !s.Lesson.IsInExercise() {
-		return s.FaultModel().Crashes != 0
-	}
-	m := s.Lesson.exercise.set.Menu()
-	crashes, _, _, _ := s.Timeline.Cursor().World.Offering(m).FaultsLeft()
-	return crashes != 0 || (m.Crashes != 0 && !m.NoRepair) // or a host can restart
-}
-
-func (s *Session) isNetworkEmpty() bool { return len(s.Timeline.Cursor().World.Flight()) == 0 }

@@ -34,6 +34,7 @@ const (
 	msgNoClientCrash   = "%s is a client, and clients do not crash"
 	msgSpent           = "no %s is left: %s. {back} goes back"
 	msgNotInExercise   = "the exercise has no %s"
+	msgOnlyOthers      = "this %s is not allowed here, but another is"
 	noteTriedBefore    = "The model checker was run here."
 	msgOpenSandbox     = "{sandbox} starts free play, which allows every fault"
 	msgOneBranch       = "There is only one branch so far. To open another, go back and take a different choice."

@@ -34,7 +34,10 @@ func (s *Screen) interventionSituation() intervene.Situation {
 
 // interventionHandler returns the handler of a key whose action depends on the situation.
 func (s *Screen) interventionHandler(choose func(intervene.Situation) intervene.Action) keymap.Handler {
-	return func() tea.Cmd { return s.perform(choose(s.interventionSituation())) }
+	return func() tea.Cmd {
+		situation := s.interventionSituation()
+		return s.perform(situation.Restrict(choose(situation)))
+	}
 }
 
 // perform carries out the user's intervention, or asks for what it still needs.
@@ -106,10 +109,9 @@ func (s *Screen) openPicker(p *intervene.Picker) tea.Cmd {
 // isPicking reports whether a picker is open.
 func (s *Screen) isPicking() bool { return s.picker != nil && s.host.IsOverlay(s.picker) }
 
-// offersFault returns whether the key bar shows a fault: always, except where a lesson's fault
-// model decides.
-func (s *Screen) offersFault(offered func(*session.Session) bool) func() bool {
-	return func() bool { return !s.run.RestrictsFaults() || offered(s.run.Session) }
+// offersFault returns whether the key bar shows a fault: always, unless a lesson forbids it.
+func (s *Screen) offersFault(choose func(intervene.Situation) intervene.Action) func() bool {
+	return func() bool { return !s.interventionSituation().Forbids(choose) }
 }
 
 // openMenu lists what can be done with the thing under the mouse. A running cluster waits meanwhile.

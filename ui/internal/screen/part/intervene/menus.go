@@ -12,17 +12,20 @@ func (s Situation) NodeMenu(node engine.NodeID) (items []Offer) {
 	w := s.Run.View.World
 	host := w.System().HostOf(node)
 	if session.CanCrash(w.System(), host) || s.canCrashClients() {
-		items = append(items, s.withKeyOf("crash/restart", offerToggle(w, host)))
+		items = append(items, s.withKeyOf("crash/restart", s.offerToggle(w, host)))
 	}
-	if w.HostUp(host) {
-		items = append(items, offerDiskLosses(w, host)...)
+	for _, loss := range offerDiskLosses(w, host) {
+		isListed := slices.ContainsFunc(items, func(o Offer) bool { return o.Action == loss.Action }) // as a lesson's only crash
+		if w.HostUp(host) && !isListed {
+			items = append(items, loss)
+		}
 	}
 	if readsClock(w.System(), host) {
 		items = append(items, offerSkew(w, host))
 	}
 	items = slices.Concat(items, s.timeoutItems(host), s.requestItems(host))
 	items = append(items, s.withKeyOf("isolate", offerIsolation(w, host)))
-	return append(items, s.partitionItems(host)...)
+	return s.keepAllowedOffers(append(items, s.partitionItems(host)...))
 }
 
 // MessageMenu returns the context menu of the message that c delivers.
@@ -43,13 +46,13 @@ func (s Situation) MessageMenu(c engine.Choice) []Offer {
 	if w.System().HostOf(c.From) != w.System().HostOf(c.To) {
 		items = append(items, s.withKeyOf("cut/heal", offerLinkOf(w, c)))
 	}
-	return items
+	return s.keepAllowedOffers(items)
 }
 
 // LinkMenu returns the context menu of the link between two hosts.
 func (s Situation) LinkMenu(a, b engine.HostID) []Offer {
 	link := s.withKeyOf("cut/heal", offerLink(s.Run.View.World, a, b))
-	return append([]Offer{link}, s.partitionItems(a)...)
+	return s.keepAllowedOffers(append([]Offer{link}, s.partitionItems(a)...))
 }
 
 // partitionItems returns the items that split and heal the whole network. The picker starts on the given host.

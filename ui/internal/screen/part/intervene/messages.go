@@ -26,9 +26,11 @@ func (s Situation) askForMessage(q messageQuestion) Action {
 	if s.InFog {
 		return HiddenByFog
 	}
-	if len(q.messages) == 0 {
-		return nothingInFlight
+	allowed, refusal := keepAllowed(s, q.messages, q.offerFor)
+	if len(allowed) == 0 {
+		return cmp.Or(refusal, nothingInFlight)
 	}
+	q.messages = allowed
 
 	selected := selectedByUser(s.Run)
 	hand := deal(s.Run, selected)

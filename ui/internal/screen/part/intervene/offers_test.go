@@ -45,7 +45,7 @@ func benchmarkPreviews(b *testing.B, w *engine.World) {
 		offers = append(offers, offerMessageFault(w, message, engine.DropMsg))
 	}
 	for _, host := range pickableHosts(w.System(), false) {
-		offers = append(offers, offerToggle(w, host), offerIsolation(w, host))
+		offers = append(offers, offerCrash(w, host, ""), offerIsolation(w, host))
 	}
 
 	for i := 0; b.Loop(); i++ {
