@@ -8,7 +8,8 @@
 //	Retried          step 33  c1's append(rice) got no result, but succeeded when retried
 //	Takeover         step 40  CS2 took over
 //
-// A headline leads with the first result. Without one, it leads with the success, if a request has shown that.
+// A headline leads with the first result. Without one, it leads with the success, if a request has shown that. It leaves the
+// details to the text below it ([Summary.Shorten]).
 //
 // [Summary.DescribeFindings] has the only words for findings. The closing of a replay words one summary. A comparison words what one
 // summary has beyond another ([Summary.Subtract]).

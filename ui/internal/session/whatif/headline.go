@@ -18,6 +18,7 @@ import (
 type headline struct {
 	sentences []string
 	lead      recap.Statement
+	omitted   string // the details that it leaves to the reason; may be empty
 }
 
 // add appends a sentence that consists of some parts, and states st. The first statement is the lead.
@@ -70,6 +71,11 @@ func (p *runPair) wordHeadline(words wording) *headline {
 	if hasAvoidedWorse {
 		h.add(avoided[0], "Only ", words.baselineHeading, ", ", avoided[0].Clause)
 		worded = worded[:min(1, len(worded))]
+	}
+
+	if worded != nil {
+		brief, fate, others := p.with.Shorten(worded[0])
+		worded, h.omitted = append([]recap.Statement{brief}, worded[1:]...), recap.JoinSentences(fate, others)
 	}
 
 	choice := recap.DescribeChosen(p.with.Chosen)
@@ -145,10 +151,12 @@ func (p *runPair) addSuccess(h *headline, words wording) {
 	if verdict.Kind() == recap.Undecided && p.findUndecided() != nil {
 		conjunction = ", and "
 	}
-	if p.caused == nil {
-		h.add(verdict, verdict.Clause)
-	} else {
+	isInLedger := h.sentences != nil && p.with.Chosen == nil && verdict.Clause == words.subject+recap.DescribeNoChange(nil)
+	switch {
+	case p.caused != nil:
 		h.add(verdict, verdict.Clause, conjunction, p.caused[0].Clause)
+	case !isInLedger:
+		h.add(verdict, verdict.Clause)
 	}
 }
 

@@ -348,7 +348,7 @@ func TestVerdictsOfWhatIfsWithSeveralFaults(t *testing.T) {
 	// The crash is not needed for the put to get no result.
 	s = openScenario(t, "stale-read", "1")
 	do(t, s, "drop c1>A; crash A")
-	wantVerdict(t, s, recap.Failed, "soup is on no replica. Fault 1 is enough", "The request to A was dropped")
+	wantVerdict(t, s, recap.Failed, "soup) got no result. Fault 1 is enough.", "The request to A was dropped. soup is on no replica.")
 
 	s = openScenario(t, "concurrent-siblings", "3")
 	do(t, s, "crash C")

@@ -53,11 +53,11 @@ func TestSentenceNamesTheOutcome(t *testing.T) {
 		{"paxos -adopt-highest-vote", "call P1 propose pear; 9s; call P2 propose fig; crash L1", "Either way, fig and pear are chosen."},
 		{"quorum", "crash C; call c1 put k v via A at ONE", "changed no answer, but v is on only 2 of its 3 replicas."},
 		{"quorum", "crash B; crash C; call c1 put k v via A", "the cluster is blocked. Also, c1's put(k, v) got no result, but v reached 1 of 3 replicas. Only A is up"},
-		{"quorum", "call c1 put k v via A; crash A", "v is on no replica. The request to A was lost, because A was down."},
+		{"quorum", "call c1 put k v via A; crash A", "got no result. The request to A was lost, because A was down. v is on no replica."},
 		{"quorum r=1 w=1", "crash C; call c1 put k v via A; 5s; restart C; call c2 get k via C", "With your crash, c2's get(k) returned nothing: a stale read."},
 		{"quorum r=1 w=1", "call c1 put k v via A; 1400ms; drop A>B; drop A>C; 5s; call c2 get k via B", "a stale read. Fault 1 is enough"},
 		{"quorum r=1 w=1", "call c1 put k v via A; 1400ms; delay A>B; 5s; call c2 get k via B", "With your delay, c2's get(k) returned nothing: a stale read."},
-		{"quorum", "call c1 put k v via A; 9s; crash A lose=disk; restart A; call c2 put k w via A; 9s", "Your crash changed no answer"}, // A writes as A'
+		{"quorum", "call c1 put k v via A; 9s; crash A lose=disk; restart A; call c2 put k w via A; 9s", "Either way, v and w are siblings."}, // A writes as A'
 		{"quorum", "call c1 put k v via A; 9s; crash A lose=disk", "v is on only 2 of its 3 replicas"},
 		{"quorum", "call c1 put k v via A; 9s; crash A lose=disk; crash B lose=disk; crash C lose=disk", "no disk holds it"},
 		{"quorum", "call c1 put k v via A; 9s; call c2 get k via B; drop c2>B; 30s; call c2 put k w via B", "c2's get(k) failed. Also, v and w are siblings."},

@@ -70,7 +70,7 @@ func TestClosingTellsOnlyOfTheRecordedRun(t *testing.T) {
 		{"quorum", outage + "; call c1 get door via dev1", "R = 2", "W = 2"},
 		{"quorum", outage + "; call c1 get door via dev1", "c1's get(door) is still waiting.", "fail"},
 		{"quorum", outage + "; call c1 get door via dev1", ". Only A is up", "Restart"},
-		{"quorum", "crash dev2; call c1 put door red via dev2; +30s", "c1's put(door, red) got no result, and red is on no replica. Cause: B crashed.", "If the run"},
+		{"quorum", "crash dev2; call c1 put door red via dev2; +30s", "c1's put(door, red) got no result. Cause: B crashed. The request to B was lost, because B was down. red is on no replica.", "If the run"},
 		{"paxos", "+60s; crash A1", " is chosen. Fault: A1 crashed.", "Without"},
 		{"paxos", "call P1 propose oak; crash A3; crash P1; +60s", "Without any of the faults, oak could have been chosen.", "Cause"},
 	} {
@@ -113,7 +113,7 @@ func TestRunWithoutResultOrFaultHasNoClosing(t *testing.T) {
 func TestClosingHasNoCauseIfTheComparisonOmitsAFault(t *testing.T) {
 	testenv.NeedLong(t, "it records and replays a long run")
 	_, got := animate(t, record(t, "quorum", "", "crash dev2", "call c1 get door via dev2", "+3s", "restart dev2", "+6m", "crash dev3"))
-	if !strings.HasPrefix(got, "c1's get(door) failed, but succeeded when retried. Faults: B crashed and restarted; C crashed.") || !strings.Contains(got, "c1 get door, ⊘") {
+	if !strings.HasPrefix(got, "c1's get(door) succeeded only when retried. Faults: B crashed and restarted; C crashed.") || !strings.Contains(got, "c1 get door, ⊘") {
 		t.Errorf("got the closing %q, want both faults, and the failure in its text and its picture", got)
 	}
 }

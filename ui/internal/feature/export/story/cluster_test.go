@@ -107,7 +107,8 @@ func TestClosingOfALogSaysWhatCameOfAFault(t *testing.T) {
 
 		{"etcd", "crash OLD; 30s", "S3 took over."},
 		{"zookeeper", "crash OLD; 30s", "p3 took over."},
-		{"kafka steady=false", "partition OLD; 25s; heal; 20s", "c1's append(plum) got no result, and plum has no copy. Cause: R1 was cut off for a while. R1 was cut off from c1 before it could answer."},
+		{"kafka steady=false", "partition OLD; 25s; heal; 20s", "c1's append(plum) got no result. Cause: R1 was cut off for a while. R1 was cut off from c1 before it could answer."},
+		{"kafka steady=false", "partition OLD; 25s; heal; 20s", "plum has no copy."},
 		{"rabbitmq", "crash OLD; 30s", "c2's 2nd ack() and 1 other request got no result."},
 		{"hdfs", "crash OLD; 30s", "DN2 took over."},
 		{"gfs", "crash OLD; 30s", "CS2 took over."},
@@ -140,7 +141,7 @@ func TestClosingDoesNotMislead(t *testing.T) {
 		},
 		"all writes": {
 			"raft", 3, "10s; crash S5; 5s; restart S5; 6s; crash S1; 20s; crash S3; 3s; crash S2; 20s; restart S1; 25s",
-			") and 1 other request got no result", "✓",
+			"and committed it. c1's append(jam) got no result, but jam is committed.", "✓",
 		},
 		"one reason for many failures": {
 			"quorum", 9, "10s; crash dev2; crash dev3; 60s; restart dev2; restart dev3; 20s",
@@ -378,7 +379,8 @@ func TestClosingOfALogLeadsWithItsLostEntries(t *testing.T) {
 	disturb(t, s, "crash R1 lose=disk; crash R2 lose=disk; crash R3 lose=disk; 5s")
 	_, c, _ := Animate(replayOf(t, recordingOf(t, s)), true)
 	expectText(t, c.Headline, "✗ pear and soup were committed, but are lost.", "blocked")
-	expectText(t, c.Headline, "R1 counts as in the ISR, but lacks", "Fault")
+	expectText(t, c.Headline, "‘in the ISR means complete’ was violated.", "Fault")
+	expectText(t, c.Text(), "R1 counts as in the ISR, but lacks", "was violated")
 	expectText(t, c.Text(), "Cause: ", "Other fault")
 }
 
@@ -407,7 +409,7 @@ func TestRequestIsCountedAndListedOnceWithItsRetries(t *testing.T) {
 	s := writtenFor(t, "quorum", "", "you crash dev3\n"+strings.Repeat(refused, 3)+"you call c1 get k via dev1\nuntil flight() == 0\n"+
 		"you call c2 put k oak via dev3\ndrop c2>dev3\nfire c2 timeout\n")
 	_, closing := animate(t, s)
-	expectText(t, closing, "c1's get(k) failed, but succeeded when retried. 1 request succeeded.", "other request")
+	expectText(t, closing, "c1's get(k) failed, but succeeded when retried. oak is on no replica. 1 request succeeded.", "other request")
 
 	page, _ := tell(t, s, "0", Options{})
 	if list := formatLines(page); strings.Count(list, "fails") != 1 || !strings.Contains(list, "It succeeds when retried.") {
@@ -451,7 +453,7 @@ func TestVerdictOnAStoreTellsOfALaterRetry(t *testing.T) {
 	testenv.NeedLong(t, "it records and replays a long run")
 	s := startCluster(t, "riak", 3)
 	disturb(t, s, "crash dev5; 30s")
-	expectText(t, closeAndCheck(t, s), "c2's get(lunch) failed, but succeeded when retried.", "waiting")
+	expectText(t, closeAndCheck(t, s), "c2's get(lunch) succeeded only when retried.", "waiting")
 }
 
 func TestPictureOfAStaleReadIsAboutThatRead(t *testing.T) {

@@ -32,8 +32,8 @@ func TestAssumptionIsNamedWhereverFaultsAre(t *testing.T) {
 func TestShortenedListOfFaultsKeepsALostDisk(t *testing.T) {
 	const crashes = "you crash A3\nyou restart A3\nyou crash A3\nyou restart A3\nyou partition A2\nyou heal\n"
 	_, c, _ := Animate(replayOf(t, written(t, "", pearIsChosen+strings.Repeat(crashes, 4)+"you crash A1 lose=disk\n")), true)
-	expectText(t, c.Lines(80, 4)[0], "Faults: A3 crashed and restarted; A1 crashed and lost its disk; 11 more.", "restarted without")
-	expectText(t, c.Lines(80, 4)[1], "pear survives only on A2", "Fault")
+	expectText(t, c.Lines(80, 3)[0], "Faults: A3 crashed and restarted; A1 crashed and lost its disk; 11 more.", "restarted without")
+	expectText(t, c.Lines(80, 3)[1], "pear survives only on A2", "Fault")
 }
 
 func TestClosingListsTheFaultsOfTheScriptAndNamesNoCause(t *testing.T) {

@@ -378,12 +378,12 @@ func choiceClaims() []claim {
 func requestClaims() []claim {
 	return []claim{
 		{`(✓ )?No request failed\.`, func(o *oracle, _ []string) bool { return len(o.listFailures()) == 0 && o.w.History().Last() != nil }},
-		{`(✓ )?No request failed, but clients timed out ` + times + `\.`, func(o *oracle, m []string) bool {
+		{`No request failed, but clients timed out ` + times + `\.`, func(o *oracle, m []string) bool {
 			isOther := func(p *timeline.Point) bool {
 				c := p.Choice
 				return c.Verb != engine.FireTimer || !o.w.System().Role(c.From).Client || p.Parent.State().History().Pending(c.From) == nil
 			}
-			return len(o.listFailures()) == 0 && number(m[2]) > 0 && number(m[2]) <= len(slices.DeleteFunc(slices.Clone(o.end.Line()), isOther))
+			return len(o.listFailures()) == 0 && number(m[1]) > 0 && number(m[1]) <= len(slices.DeleteFunc(slices.Clone(o.end.Line()), isOther))
 		}},
 		{`Clients timed out (.+)\.`, func(o *oracle, m []string) bool {
 			return o.isTrue("No request failed, but clients timed out " + m[1] + ".")
@@ -412,6 +412,10 @@ func requestClaims() []claim {
 		{requests + ` (?:(?:is|are) still waiting|ha(?:s|ve) not succeeded yet)(?:, (.+))?\.`, func(o *oracle, m []string) bool {
 			open := o.listOps(m[1], engine.Pending)
 			return len(open) == 1 && len(o.w.History().AllPending()) > number(m[2]) && (m[3] == "" || o.hasSequel(open[0], m[3]))
+		}},
+		{`(\w+) ((?:is (?:on no|still possible|only in)|has (?:no|\d+) cop).*)\.`, func(o *oracle, m []string) bool {
+			request := o.closing.Lead.Findings[0].Request
+			return request != nil && o.hasSequel(request.Last(), "and "+m[1]+" "+m[2])
 		}},
 		{`A later read returned (\w+)\.`, func(o *oracle, m []string) bool {
 			write := o.closing.Statements[0].Findings[0].Request[0]
@@ -557,6 +561,9 @@ func failureClaims() []claim {
 
 func clusterClaims() []claim {
 	return []claim{
+		{`‘(.+)’ was violated\.`, func(o *oracle, m []string) bool {
+			return slices.ContainsFunc(narrate.Violations(o.end), func(i int) bool { return o.w.System().Properties()[i].Name == m[1] })
+		}},
 		{`[Tt]he cluster is blocked\.`, func(o *oracle, _ []string) bool { return hasBlockage(o.w) && o.staysBlocked() }},
 		{`[Tt]he cluster is blocked for writes\.`, func(o *oracle, _ []string) bool {
 			return o.isTrue("The cluster is blocked.") && o.w.History().Last().Outcome == engine.OK
@@ -673,11 +680,11 @@ func (o *oracle) listCitedHeads() (heads []string) {
 	}
 
 	for pattern, head := range map[string]string{
-		`(\w+)'s (?:\d+\w\w )?(get|delete)\(`:                                         `$1 $2`,
-		`(\w+)'s put\(\w+, (\w{1,3})`:                                                 `$1 put $2|$2\S* +$1 via`, // a column, or a box in a graph of versions
-		`(\w+)'s (\w+)\([^)]+\) (?:failed|got no result), but succeeded when retried`: `$1 $2.+$1 $2`,
-		`(?:\)|at \w+) returned (\w{1,3})`:                                            `→ (\S+, )*$1`,
-		`is still waiting`:                                                            `waits`,
+		`(\w+)'s (?:\d+\w\w )?(get|delete)\(`:                `$1 $2`,
+		`(\w+)'s put\(\w+, (\w{1,3})`:                        `$1 put $2|$2\S* +$1 via`, // a column, or a box in a graph of versions
+		`(\w+)'s (\w+)\([^)]+\) succeeded only when retried`: `$1 $2.+$1 $2`,
+		`(?:\)|at \w+) returned (\w{1,3})`:                   `→ (\S+, )*$1`,
+		`is still waiting`:                                   `waits`,
 	} {
 		citation := regexp.MustCompile(pattern)
 		if text := citation.FindString(o.closing.Headline); text != "" {
@@ -714,7 +721,9 @@ func (o *oracle) check(t *testing.T) {
 	isRed := c.Ink == canvas.Danger
 	isFull := len(c.Statements) >= maxStatements
 	isViolationInHeadline := func(st recap.Statement) bool { // a small window leaves out anything else
-		return st.Findings[0].IsViolation() && strings.Contains(c.Headline, narrate.Clean(st.Sentence()))
+		sentence := narrate.Clean(st.Sentence())
+		isMentioned := strings.HasSuffix(c.Headline, "’ was violated.") && strings.Contains(whole, sentence)
+		return st.Findings[0].IsViolation() && (isMentioned || strings.Contains(c.Headline, sentence))
 	}
 	isLost := func(value string) bool {
 		return o.isChosen(value) && !strings.Contains(whole, value) && !strings.Contains(whole, " more were")
