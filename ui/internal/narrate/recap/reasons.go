@@ -22,7 +22,7 @@ import (
 func (s Summary) Explain(f Finding) string {
 	w := s.End.State()
 	switch f.Kind {
-	case Violation, LesserViolation:
+	case Violation, LesserViolation, PastViolation:
 		recovery := outlook.FindRecovery(s.End, s.indexProperty(f)).Text
 		return JoinSentences(narrate.Capitalize(recovery), outlook.ExplainAt(f.At, f.Subject).String(), outlook.DescribeRisk(w))
 	case Unprotected:
@@ -119,6 +119,29 @@ func (s Summary) explainHoldUp(f Finding) string {
 		return NameNode(w, op.Client) + " timed out, and tried again"
 	}
 	return ""
+}
+
+// DescribeStalledProposal returns a clause such as "P1 timed out twice" and its reason, if a proposal has succeeded only after its
+// proposer had timed out without a quorum. That is an outage for the proposer, although the cluster had none. Otherwise both are "".
+func (s Summary) DescribeStalledProposal() (clause, reason string) {
+	w := s.End.State()
+	for _, f := range s.Findings {
+		if f.Kind != Duration || !IsProposal(w.System(), f.Request[0].Client) {
+			continue
+		}
+
+		op, timeouts := f.Request[0], 0
+		for _, p := range listOpenSteps(s.End, op) {
+			if isTimeout(p, op) {
+				timeouts++
+				reason = cmp.Or(reason, describeLackOfQuorum(p.Parent.State(), op, f.Write))
+			}
+		}
+		if reason != "" {
+			return NameNode(w, op.Client) + " timed out " + narrate.FormatTimes(timeouts), JoinSentences(reason)
+		}
+	}
+	return "", ""
 }
 
 // listOpenSteps returns the points from the call of op to its end. It returns nil if op is still open at end, or is too old.

@@ -78,6 +78,12 @@ func (p *runPair) wordHeadline(words wording) *headline {
 		worded, h.omitted = append([]recap.Statement{brief}, worded[1:]...), recap.JoinSentences(fate, others)
 	}
 
+	if worded != nil && worded[0].Kind() == recap.PastViolation && !hasAvoidedWorse {
+		if common := p.findCommonResult(); common != nil { // the overwritten value needs no fault, but is still the point
+			h.add(*common, "Either way, ", common.Clause)
+		}
+	}
+
 	choice := recap.DescribeChosen(p.with.Chosen)
 	isSameChoice := p.with.Chosen != nil && !p.hasOtherChoice()
 	switch {
@@ -137,9 +143,11 @@ func (p *runPair) addUnwordedDifferences(h *headline, worded []recap.Statement, 
 // addSuccess begins the headline of a comparison whose faults have caused no result. It ends with the first circumstance.
 func (p *runPair) addSuccess(h *headline, words wording) {
 	choice := recap.DescribeChosen(p.with.Chosen)
-	switch common := p.findCommonResult(); {
+	switch common, delivery := p.findCommonResult(), p.describeCommonDelivery(); {
 	case common != nil:
 		h.add(*common, "Either way, ", common.Clause)
+	case delivery != "" && p.findUndecided() == nil:
+		h.add(recap.NewStatement(recap.Success, delivery), "Either way, ", delivery)
 	case p.with.Chosen != nil && p.caused != nil:
 		h.add(recap.NewStatement(recap.Success, choice), "Either way, ", choice, "; with ", words.cause, ", ", p.caused[0].Clause)
 		return
@@ -176,6 +184,15 @@ func (p *runPair) findCommonResult() *recap.Statement {
 		return &statements[i]
 	}
 	return nil
+}
+
+// describeCommonDelivery returns a clause if a queue has delivered the user's message to the same client in both runs, or "".
+func (p *runPair) describeCommonDelivery() string {
+	delivery := p.with.DescribeDelivery(p.changed.start().State(), p.isTyped)
+	if delivery != p.without.DescribeDelivery(p.baseline.start().State(), p.isTyped) {
+		return ""
+	}
+	return delivery
 }
 
 // findUndecided returns a request that has ended in the baseline, and is still in progress in the changed run, or nil.

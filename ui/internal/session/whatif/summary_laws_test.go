@@ -148,7 +148,7 @@ func (a *audit) checkComparison(c *whatif.ComparedRuns) {
 // confirms reports whether the run shows a finding.
 func (a *audit) confirms(f recap.Finding) bool {
 	switch f.Kind {
-	case recap.Violation, recap.LesserViolation:
+	case recap.Violation, recap.LesserViolation, recap.PastViolation:
 		i := slices.IndexFunc(a.w.System().Properties(), func(p engine.Property) bool { return p.ID == f.Subject })
 		return f.At.Score[i].Broken != "" && (f.At.Parent == nil || f.At.Parent.Score[i].Broken == "")
 	case recap.Blocked:

@@ -30,6 +30,7 @@ type experiment struct {
 	first        recap.Kind
 	value        string // that the point is about; may be empty
 	reason       string // the ID of a rule that explains the point, and that both summaries quote; may be empty
+	says         string // words without which the closing would miss the point, and that it has only once; may be empty
 }
 
 var catalogue = []experiment{
@@ -128,7 +129,7 @@ var catalogue = []experiment{
 	{
 		name: "Kafka's leader crashes with acks=1", config: "kafka -wait-for-all", seed: 1,
 		lines: "play 6; cut R1>R2; cut R1>R3; c1 append pear; play 5; play 3; crash R1; play 30; heal; restart R1; play 20",
-		first: recap.Violation,
+		first: recap.Violation, says: "pear was acknowledged",
 	},
 	{
 		name: "the holder of a ZooKeeper lock is cut off", config: "zookeeper", seed: 1,
@@ -236,7 +237,7 @@ var catalogue = []experiment{
 	{
 		name: "the only copy is lost, and a read misses it", config: "quorum r=1 w=1", seed: 1,
 		lines: "partition dev1 c1; c1 put k oak via dev1; play 10; crash dev1 lose=disk; restart dev1; heal; c2 get k at ALL; play 12",
-		first: recap.Violation, value: "ACK-DURABLE",
+		first: recap.Violation, value: "ACK-DURABLE", says: "was acknowledged",
 	},
 	{
 		name: "a read goes through a replica that has missed the write", config: "quorum", seed: 1,
@@ -247,6 +248,32 @@ var catalogue = []experiment{
 		name: "a follower of Raft comes back from a partition", config: "raft", seed: 1,
 		lines: "play 14; c1 append oak; play 10; partition S2; play 40; heal; play 30; c1 append elm; play 30",
 		first: recap.Deposed, value: "S2",
+	},
+	{
+		name: "an add is resent, and exactly-once is off", config: "multi-paxos -exactly-once", seed: 1,
+		lines: "play 14; cut S1>c1; c1 add n 5; play 40; heal; play 25; c2 get n; play 15",
+		first: recap.Violation, value: "EXACTLY-ONCE", says: "c1's add(n, 5) took effect",
+	},
+	{
+		name: "a proposer hears from no majority for a while", config: "paxos", seed: 36,
+		lines: "cut A1>P1; cut A2>P1; P1 propose owl; play 25; heal; play 30",
+		first: recap.Success, says: "owl is chosen, but P1 timed out",
+	},
+	{
+		name: "both sides of a partition write to Cassandra at ONE", config: "cassandra", seed: 9,
+		lines: "partition dev4 c1; c1 put seat amy via dev4 at ONE; c2 put seat bob via dev2 at ONE; play 20; heal; play 20; " +
+			"c1 get seat via dev4 at ALL; play 15",
+		first: recap.Overwritten, value: "amy",
+	},
+	{
+		name: "one of the two Raft servers with a committed entry is wiped", config: "raft servers=3", seed: 1,
+		lines: "play 14; partition S1; c1 append oak via S3; play 10; assume S2 wiped; restart S2; crash S3; heal; play 40",
+		first: recap.Violation, value: "ACK-DURABLE", says: "a lost write",
+	},
+	{
+		name: "RabbitMQ's leader crashes before a message is consumed", config: "rabbitmq", seed: 1,
+		lines: "play 25; c1 publish job; play 10; crash S3; play 40; c2 consume; play 15; c2 ack; play 10",
+		first: recap.Success, says: "job was delivered to c2",
 	},
 }
 
@@ -301,6 +328,9 @@ func TestFirstPointLeads(t *testing.T) {
 			x.expectLead(t, "B", comparison.Headline, comparison.Lead)
 			x.expectLead(t, "the closing", closing.Headline, closing.Lead)
 			x.expectReason(t, replay, comparison.Reason, closing.Text())
+			if whole := joinSentences(closing.Headline, closing.Text()); x.says != "" && strings.Count(whole, x.says) != 1 {
+				t.Errorf("got the closing %q, want %q in it once", whole, x.says)
+			}
 			if testenv.Pick(false, true) {
 				newOracle(replay, closing).check(t)
 			}
@@ -336,6 +366,11 @@ func (x experiment) expectReason(t *testing.T, run *session.Session, summaries .
 			t.Errorf("got %q, want it to quote the step that applies the rule %s", text, x.reason)
 		}
 	}
+}
+
+func TestComparisonOfAQueueLeadsWithTheDelivery(t *testing.T) {
+	x := experiment{config: "rabbitmq", seed: 1, lines: "play 25; c1 publish job; play 10; crash S1; play 5; c2 consume; play 15"}
+	expectText(t, x.perform(t).Inquiry.CompareWithoutFaults().Headline, "Either way, job was delivered to c2.", "changed no answer")
 }
 
 func TestRequestThatTimesOutAtACutServerGetsItsReason(t *testing.T) {

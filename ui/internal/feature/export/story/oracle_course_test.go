@@ -44,6 +44,24 @@ func courseClaims() []claim {
 				return p.Choice.Verb == engine.FireTimer && o.name(p.Choice.From) == m[1] && len(p.Explain().Sent) > 0
 			})
 		}},
+		{`(\w+\d) timed out ` + times + `\.`, func(o *oracle, m []string) bool {
+			return slices.ContainsFunc(o.listOps("", engine.OK), func(op *engine.Op) bool {
+				return o.name(op.Client) == m[1] && o.countTimeouts(op) == number(m[2])
+			})
+		}},
+		{`(?:✓ )?(\w+) was delivered to (\w+)\.`, func(o *oracle, m []string) bool {
+			receivers, _ := listFacts(o.w, "delivered", func(f engine.Fact) bool { return f.Key == m[1] })
+			return slices.Contains(receivers, m[2])
+		}},
+		{`At (\w+), ` + request + ` took effect in slot (\d+) and again in slot (\d+)\.`, func(o *oracle, m []string) bool {
+			return slices.ContainsFunc(o.listOps(m[2], engine.OK, engine.Unknown, engine.Pending), func(op *engine.Op) bool {
+				_, slots := listFacts(o.w, "effect", func(f engine.Fact) bool { return f.Key == op.ID && o.name(f.Node) == m[1] })
+				return m[3] != m[4] && slices.Contains(slots, m[3]) && slices.Contains(slots, m[4])
+			})
+		}},
+		{`(.+): a lost write, given (.+)\.`, func(o *oracle, m []string) bool {
+			return o.isTrue(m[1]+"; this depends on "+m[2]+": a lost write.") && m[2] == o.w.Resting()
+		}},
 		{`(?:(\w+) was cut off from the [\w ]+|The [\w ]+ was) ([A-Zp]+\d)\.`, func(o *oracle, m []string) bool {
 			return o.hasStepDuringFailure(func(p *timeline.Point, _ *engine.Op) bool {
 				w, leader := p.Parent.State(), engine.NodeID(m[2])
@@ -135,6 +153,17 @@ func (o *oracle) measureRequest(op *engine.Op) int {
 		return false
 	})
 	return int(length / time.Second)
+}
+
+// countTimeouts returns how often a timer of its client has fired while op was open.
+func (o *oracle) countTimeouts(op *engine.Op) (n int) {
+	o.hasStepDuring([]*engine.Op{op}, func(p *timeline.Point, _ *engine.Op) bool {
+		if p.Choice.Verb == engine.FireTimer && p.Choice.From == op.Client {
+			n++
+		}
+		return false
+	})
+	return n
 }
 
 // hasStepDuringNamed reports whether a step that matches was taken while a request with a name was open.

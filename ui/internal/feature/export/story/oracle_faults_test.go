@@ -27,6 +27,8 @@ func (o *oracle) isFault(p *timeline.Point) bool {
 	switch c, w := p.Choice, p.Parent.State(); c.Verb {
 	case engine.CrashHost, engine.PartitionHosts, engine.CutLink:
 		return true
+	case engine.Assume:
+		return c.Key == engine.Wiped
 	case engine.DropMsg:
 		isCut := w.Cut(w.System().HostOf(c.From), w.System().HostOf(c.To))
 		return o.session.Inputs.AuthorOf(p) == whatif.User || (w.Up(c.To) && !isCut)
@@ -40,6 +42,8 @@ func (o *oracle) tellFault(p *timeline.Point) string {
 	switch c.Verb {
 	case engine.DropMsg:
 		return "drop"
+	case engine.Assume:
+		return "the loss of " + o.name(c.From) + "'s disk was assumed"
 	case engine.CutLink:
 		text := "the link between " + o.name(c.From) + " and " + o.name(c.To) + " was cut"
 		if c.N == engine.OneWay {
@@ -199,7 +203,7 @@ func (o *oracle) checkFaultsBesideDelays() []string {
 func (o *oracle) isHarmed(end *timeline.Point, st recap.Statement) bool {
 	w, worst := end.State(), st.Findings[0]
 	switch worst.Kind {
-	case recap.Violation, recap.LesserViolation:
+	case recap.Violation, recap.LesserViolation, recap.PastViolation:
 		return end.Score[slices.IndexFunc(w.System().Properties(), func(p engine.Property) bool {
 			return p.ID == worst.Subject
 		})].Broken != ""

@@ -549,11 +549,14 @@ func failureClaims() []claim {
 				return p.Choice.Verb == engine.DropMsg && o.name(p.Choice.From) == m[2] && p.Choice.To == op.Client
 			})
 		}},
-		{`When \w+ timed out: (.+)`, func(o *oracle, m []string) bool {
-			return o.hasStepDuringHoldUp(func(p *timeline.Point, op *engine.Op) bool {
+		{`When (\w+) timed out: (.+)`, func(o *oracle, m []string) bool {
+			proposals := slices.DeleteFunc(o.listOps("", engine.OK), func(op *engine.Op) bool { return op.Name != "propose" })
+			ops := slices.Concat(o.listFailures(), o.closing.Lead.Findings[0].Request, proposals)
+			return o.hasStepDuring(ops, func(p *timeline.Point, op *engine.Op) bool {
 				w := p.Parent.State()
-				isObstacle := slices.ContainsFunc(outlook.Of(w).Waits, func(wait progress.Wait) bool { return strings.Contains(wait.Obstacle, m[1]) })
-				return p.Choice.Verb == engine.FireTimer && p.Choice.From == op.Client && (isObstacle || isCapacityOf(w, m[1]))
+				isObstacle := slices.ContainsFunc(outlook.Of(w).Waits, func(wait progress.Wait) bool { return strings.Contains(wait.Obstacle, m[2]) })
+				isTimeout := p.Choice.Verb == engine.FireTimer && p.Choice.From == op.Client && o.name(op.Client) == m[1]
+				return isTimeout && (isObstacle || isCapacityOf(w, m[2]))
 			})
 		}},
 	}
@@ -627,6 +630,9 @@ func (o *oracle) listExempt() (texts []string) {
 		detail = strings.TrimSuffix(detail, ".")
 		if property.OnWorld != nil && property.OnWorld(o.w).State != engine.Broken { // it is over
 			detail += " (as of step " + narrate.FormatCount(tally.At) + ")"
+		}
+		if strings.HasPrefix(detail, "at ") {
+			detail = narrate.Capitalize(detail)
 		}
 		texts = append(texts, detail+".", detail+": "+property.Broke()+".",
 			outlook.ExplainAt(o.end.Up(o.end.Step-tally.At), property.ID).String(), narrate.Capitalize(outlook.FindRecovery(o.end, i).Text)+".")
