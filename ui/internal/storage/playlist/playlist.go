@@ -89,7 +89,7 @@ func isSignOfSlide(before, after string) bool {
 		return !duration.MatchString(after)
 	}
 	meansNumber := midSentence.MatchString(before) && strings.HasPrefix(after, " of ") && !strings.HasPrefix(after, " of course")
-	return meansNumber || unfinished.MatchString(before)
+	return meansNumber || (unfinished.MatchString(before) && loneNoun.MatchString(after))
 }
 
 var (
@@ -98,6 +98,9 @@ var (
 
 	// unfinished matches a text that ends with one space after a word or a sign that needs something to follow.
 	unfinished = regexp.MustCompile(` ([Tt]he|[=≠<>≤≥+×]) $`)
+
+	// loneNoun matches the rest of "W = # acks" and of "the # key", with any note that follows.
+	loneNoun = regexp.MustCompile(`^ (\pL+[^s\PL]s|key|sign)[.?!]?($|\s+#)`)
 )
 
 // bareLink matches the start of the run in a link.

@@ -109,6 +109,11 @@ func TestNumberSignOnASlideIsTextUnlessADurationFollows(t *testing.T) {
 			t.Errorf("%q: got %q, want it without its note", line, got)
 		}
 	}
+	for slide, note := range map[string]string{"== 2 + 2 =": "four", "== What is R =": "hands up", "== Count the": "ask the class", "== N >": "discuss"} {
+		if got := StripComment(slide + " # " + note); got != slide {
+			t.Errorf("got %q, want the open question %q without its note", got, slide)
+		}
+	}
 	if got := StripComment("one-round #3 in the book"); got != "one-round" {
 		t.Errorf("got the scene %q, want one-round", got)
 	}
