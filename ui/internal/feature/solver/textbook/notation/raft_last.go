@@ -76,10 +76,13 @@ func (r *raftReader) checkLonePairs() error {
 	return refuse(Raft, errs...)
 }
 
+var numberedVector = compile(`(?i)^vc? ?\d+$`)
+
 // mayBeLastEntries reports whether each vector is a node's pair in round brackets that could end a Raft log.
 func (r *vectorReader) mayBeLastEntries() bool {
 	return !slices.ContainsFunc(r.rows, func(row vectorRow) bool {
 		isPair := row.bracket == '(' && !row.isNamed && len(row.counts) == 2
-		return !isPair || row.name == "" || row.remark != "" || (row.counts[0] == 0) != (row.counts[1] == 0)
+		isNamedAsVector := numberedVector().MatchString(row.name) || (strings.Contains(row.text, "=") && !serverName().MatchString(row.name))
+		return !isPair || isNamedAsVector || row.name == "" || row.remark != "" || (row.counts[0] == 0) != (row.counts[1] == 0)
 	})
 }

@@ -85,6 +85,20 @@ func TestEveryExampleInTheAdviceIsReadAsItsKind(t *testing.T) {
 	}
 }
 
+func TestPairsAreVectorsOnlyIfTheyAreNamedAsVectors(t *testing.T) {
+	for input, want := range map[string]bool{
+		"a = (2,1)¶b = (1,2)¶c = (2,2)": true,
+		"V1: (1,2)¶V2: (2,1)":           true,
+		"A: (4, 6)¶B: (3, 8)":           false,
+		"S1 = (4, 6)¶S2 = (3, 8)":       false,
+	} {
+		p, err := notation.Read(expand(input), "")
+		if got := err == nil && p.Kind == notation.Vectors; got != want {
+			t.Errorf("%s: read as vectors = %t (error: %v), want %t", input, got, err, want)
+		}
+	}
+}
+
 func TestLonePairIsNoRaftLog(t *testing.T) {
 	for input, want := range map[string]string{
 		"A: (4, 6)¶B: (3, 8)":          "",
