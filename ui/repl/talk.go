@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"regexp"
 	"strings"
 
 	"synod/engine"
@@ -237,9 +238,12 @@ var keylessMessages = map[string]string{
 	session.MsgScriptBack:   "The script goes back here; enter follows it.",
 }
 
-// stripBraces replaces each {action} in msg by the action's name, which is also its command.
+var actionName = regexp.MustCompile(`^[a-z]+([ /-][a-z]+)*$`)
+
+// stripBraces replaces each {action} in msg by the action's name, which is also its command. A vector such as
+// {dev1:2} keeps its braces.
 func stripBraces(msg string) string {
-	return narrate.ExpandBraces(msg, func(action string) (string, bool) { return action, action != "" })
+	return narrate.ExpandBraces(msg, func(name string) (string, bool) { return name, actionName.MatchString(name) })
 }
 
 // printMessage prints a message of package session, if there is one, reworded for the REPL.

@@ -31,6 +31,13 @@ func isAboutInput(err error) bool {
 	return strings.Contains(err.Error(), "expectation") || strings.Contains(err.Error(), "refused")
 }
 
+func TestFailedExpectationQuotesBracesAsTheyAre(t *testing.T) {
+	const expression = `chosen() == "v {A:2}"`
+	if out := transcript(t, "one-round", "expect "+expression); !strings.Contains(out, expression+" does not hold") {
+		t.Errorf("got\n%s\nwant the expression %s in the verdict", out, expression)
+	}
+}
+
 // Every scenario can be played, and prints only lines of plain text.
 func TestEveryScenarioPlays(t *testing.T) {
 	for _, p := range testenv.Sample(t, presets.All(), 24) {
