@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 
 	"github.com/kljensen/snowball/english"
@@ -63,8 +64,20 @@ func mapToFirstWord(groups ...string) map[string]string {
 	return first
 }
 
+// stemCache maps each word that has been seen to its stem. The menu indexes its commands again at every key, and
+// stemming would take most of that time.
+var stemCache sync.Map
+
 // stem returns what all forms of a word have in common, which need not be a word itself.
-func stem(word string) string { return english.Stem(cmp.Or(irregularForms[word], word), true) }
+func stem(word string) string {
+	if root, ok := stemCache.Load(word); ok {
+		return root.(string)
+	}
+
+	root := english.Stem(cmp.Or(irregularForms[word], word), true)
+	stemCache.Store(word, root)
+	return root
+}
 
 // Distinct returns one form of each word of a text, except for those that known has in any form.
 func Distinct(text string, known ...string) (words []string) {
