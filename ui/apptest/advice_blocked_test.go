@@ -114,6 +114,14 @@ func TestClientInTheQueueForALockIsNotBlocked(t *testing.T) {
 	})
 }
 
+func TestLockClientOnlyTriesACrashedServer(t *testing.T) {
+	withIdleCluster(t, "zookeeper", "call c1 lock door via p1", func(p *program) {
+		p.advanceUntil("idle cluster", p.session().IsIdle)
+		p.runCommands("crash p1", "crash p2", "call c1 unlock", "fire c1 timeout")
+		p.expectWrapped("c1 gives up on p1, and tries p2 with the same session.").expectNot("reconnects")
+	})
+}
+
 func TestDropStartsOnAMessageThatCanArrive(t *testing.T) {
 	experiment(t, "paxos acceptors=5", tui.Simulation{Seed: 7, Clients: true}, func(p *program) {
 		p.press("space", "g").repeat(13, "right").press("x", "2", "right", "right", "d")
