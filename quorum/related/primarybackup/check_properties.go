@@ -153,7 +153,8 @@ func (s *settings) checkAckDurable(before engine.Facts, fresh engine.Fact) engin
 }
 
 // checkLeaderHasAll checks that a new leader has the records that were acknowledged in earlier epochs. If there
-// are no such records, the property is untested.
+// are no such records, the property is untested. acks are newest first, and a violation names the oldest that is
+// missing: the newest ack may not have reached its client, which then sends the record again.
 func (s *settings) checkLeaderHasAll(before engine.Facts, election engine.Fact, acks iter.Seq[engine.Fact]) engine.Verdict {
 	leaderEpoch, _ := strconv.Atoi(election.Key)
 	var leaderLog []string // parsed on first use
@@ -175,9 +176,10 @@ func (s *settings) checkLeaderHasAll(before engine.Facts, election engine.Fact, 
 		}
 		if !hasRecord {
 			why := fmt.Sprintf("%s was acknowledged, but %s leads epoch %s without it", acked.value, election.Node, election.Key)
-			return breaksAt(offset, acked, subject.Lost, why)
+			verdict = breaksAt(offset, acked, subject.Lost, why)
+		} else if verdict.State != engine.Broken {
+			verdict = engine.Holds()
 		}
-		verdict = engine.Holds()
 	}
 	return verdict
 }

@@ -156,3 +156,34 @@ func TestReaderTriesAnotherMemberAfterAFailure(t *testing.T) {
 		}
 	}
 }
+
+// c1 has the ack of a, but not that of b, which it sends again. Only a stays lost.
+func TestLostWriteIsNotTheOneThatItsClientResends(t *testing.T) {
+	const steps = `call c1 append a
+deliver c1>R1
+deliver R1>c1
+call c1 append b
+deliver c1>R1
+drop R1>c1
+fire auth lost-R1
+deliver auth>R2
+fire c1 timeout
+call c1 append b via R2
+deliver c1>R2`
+	setup := enginetest.Setup{Settings: "steady=true members=2", Off: "wait-for-all", Network: engine.Bag}
+	run := timeline.New(setup.World(t, Protocol()))
+	for _, choice := range enginetest.Choices(t, steps) {
+		if _, err := run.Take(choice); err != nil {
+			t.Fatalf("%s: %v", choice.Line(), err)
+		}
+	}
+
+	w := run.Cursor().World
+	i := slices.IndexFunc(w.System().Properties(), func(p engine.Property) bool { return p.ID == "ACK-DURABLE" })
+	if got, want := run.Cursor().Score[i].Broken, "a was acknowledged, but R2 leads epoch 2 without it"; got != want {
+		t.Errorf("got the violation %q, want %q", got, want)
+	}
+	if got, want := w.Node("R2").(member).appendDurabilityStatus(nil, w)[0].Text, "R2 lacks acknowledged a"; got != want {
+		t.Errorf("got the status %q, want %q", got, want)
+	}
+}

@@ -73,8 +73,9 @@ var distinctAcks = &engine.FactFold[persistent.Map[string, bool]]{
 // maxScanned bounds the searches for a lost record and a lost client, which run for every frame.
 const maxScanned = 16
 
-// findLostRecord returns the value of a recently acknowledged record that the leader lacks, or "". isBack reports
-// whether the value has been appended again since, as happens when its client resends it.
+// findLostRecord returns the value of the oldest recently acknowledged record that the leader lacks, or "". isBack
+// reports whether the value has been appended again since, as happens when its client resends it. Such a record is
+// returned only if no other is missing.
 func findLostRecord(w *engine.World, leader engine.NodeID) (value string, isBack bool) {
 	if leader == "" {
 		return "", false
@@ -87,7 +88,10 @@ func findLostRecord(w *engine.World, leader engine.NodeID) (value string, isBack
 		acked := parseRecord(f.Value)
 		if offset >= len(log) || !log[offset].matches(acked) {
 			later := log[min(offset, len(log)):]
-			return acked.value, slices.ContainsFunc(later, func(r record) bool { return r.value == acked.value })
+			isResent := slices.ContainsFunc(later, func(r record) bool { return r.value == acked.value })
+			if value == "" || isBack || !isResent {
+				value, isBack = acked.value, isResent
+			}
 		}
 
 		scanned++
@@ -95,7 +99,7 @@ func findLostRecord(w *engine.World, leader engine.NodeID) (value string, isBack
 			break
 		}
 	}
-	return "", false
+	return value, isBack
 }
 
 // findObstacle returns why no leader can acknowledge an append, in two lengths, or "" if one can.
