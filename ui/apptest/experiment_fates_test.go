@@ -40,3 +40,11 @@ func TestTransferToANewReplicaIsNoHint(t *testing.T) {
 		p.pressUntil("right", "→ ok").runCommands("call B leave").pressUntil("right", "by handoff").expectNot("as a hint")
 	})
 }
+
+// The write quorum has replaced egg with pie. The hint for B has neither made that quorum nor saved egg.
+func TestComparisonCallsAWriteOverwrittenDespiteItsHint(t *testing.T) {
+	experiment(t, "cassandra", tui.Simulation{Seed: 1}, func(p *program) {
+		p.playFromStart("crash B; call c1 put lunch egg via C; call c2 put lunch pie via D; deliver c1>C; deliver c2>D").stepUntilIdle()
+		p.pressAndWait("B").expect("2 of 3, then overwritten").expectNot("only in a hint")
+	})
+}
