@@ -107,7 +107,7 @@ func (r replica) narrateOwnHints(op *operation, hints []ring.Seat, hasRoom bool,
 		return
 	}
 
-	noun, purpose := prose.Plural(len(owners), "a hint", "hints"), ""
+	preposition, purpose := prose.Plural(len(owners), "for", "for each of"), ""
 	if hasRoom && len(owners) == 1 {
 		purpose = ", to hand off when it can reach " + string(owners[0])
 	}
@@ -115,7 +115,7 @@ func (r replica) narrateOwnHints(op *operation, hints []ring.Seat, hasRoom bool,
 	if len(op.Object.Siblings) > 1 { // the headline names the others
 		value = wording.WithTombstones([]string{op.Value})[0]
 	}
-	fx.Why("keeps-hints", op.Key, prose.List(owners), value, noun, purpose, model.SpaceList(owners))
+	fx.Why("keeps-hints", op.Key, prose.List(owners), value, preposition, purpose, model.SpaceList(owners))
 
 	// The history sees a fallback's copy arrive in a put message, but a hint has no message.
 	var stored evidence.StoredHints

@@ -78,3 +78,10 @@ func TestDeleteWithAHintStillSaysWhyThereIsATombstone(t *testing.T) {
 		p.expectWrapped("could bring the value back. C keeps a tombstone as a hint for B.")
 	})
 }
+
+func TestCoordinatorKeepsAHintForEachReplica(t *testing.T) {
+	withIdleCluster(t, "cassandra r=1 w=1", "crash B; crash E; c1 put lunch v via C", func(p *program) {
+		p.stepUntilIdle().runCommands("c1 delete lunch via C").pressUntil("right", "keeps a tombstone")
+		p.expectWrapped("C keeps a tombstone as a hint for each of B and E.")
+	})
+}
