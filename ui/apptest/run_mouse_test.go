@@ -124,3 +124,10 @@ func TestMouseCanBeLeftToTerminal(t *testing.T) {
 		t.Error("NoMouse leaves the mouse on")
 	}
 }
+
+func TestLegendExplainsTheDot(t *testing.T) {
+	withIdleCluster(t, "quorum", "c1 put cart milk via A; c2 put cart bread via A", func(p *program) {
+		x, y := p.stepUntilIdle().locate("+A:2")
+		p.rightClick(x, y).press("?").expect("Under the mouse: + after a vector: this write's dot")
+	})
+}
