@@ -60,6 +60,7 @@ func (j *Journal) Start(program, name string, create func() (*os.File, error)) {
 // StartWithHeader is Start with a header that has the keys "made" and "from".
 func (j *Journal) StartWithHeader(made script.Head, create func() (*os.File, error)) {
 	j.made, j.Create = made, create
+	j.session.History.HasEditableFile = j.session.hasEditableFile()
 	j.session.History.StartLog(made, create != nil, j)
 }
 

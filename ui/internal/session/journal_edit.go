@@ -54,7 +54,7 @@ func (j *Journal) NoteSaved() {
 	if j.Resumed != "" { // that recording still has them as unsaved
 		j.ensureFile()
 	}
-	j.session.History.NoteSaved()
+	j.session.History.NoteWritten()
 }
 
 // RecordDraft creates the recording's file at once, because the run has begun with edits.

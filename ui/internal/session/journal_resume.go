@@ -2,6 +2,7 @@ package session
 
 import (
 	"cmp"
+	"os"
 	"slices"
 	"strings"
 
@@ -10,6 +11,7 @@ import (
 	"synod/engine/variant"
 	"synod/presets"
 	"synod/ui/internal/freeplay/playbook"
+	"synod/ui/internal/session/rundoc"
 	"synod/ui/internal/storage/recfile"
 )
 
@@ -54,14 +56,47 @@ func CanContinue(recording, source *script.Script, protocols script.Registry) bo
 	if err != nil || recfile.IsDetached(recording) || !haveSameSystem(&recording.Head, &source.Head) {
 		return false
 	}
+
+	// Saving would write those steps back. A hand-written file takes none, so there they can be a branch.
+	if _, deleted := trial.dropDeletedSteps(recording); deleted.HaveUsersWork && trial.isScriptARecording() {
+		return false
+	}
+
 	trial.Begin()
 	return trial.Journal.ReplayRecording(recording)
+}
+
+// hasEditableFile reports whether the script's steps are those of a file that the user may change before the run is resumed.
+func (s *Session) hasEditableFile() bool {
+	if s.Script.BuiltIn || s.Script.Changed() || s.isLessonOrExercise() || recordsVariant(s.Script) {
+		return false
+	}
+	info, err := os.Stat(s.Script.File)
+	return err == nil && info.Mode().IsRegular()
+}
+
+// dropDeletedSteps returns a recording of the script without the steps that have been deleted from its file since.
+func (s *Session) dropDeletedSteps(recording *script.Script) (*script.Script, recfile.DeletedSteps) {
+	if !recfile.HasFileSteps(recording) {
+		return recording, recfile.DeletedSteps{}
+	}
+	return recfile.WithoutDeletedSteps(recording, s.findMissingSteps(recording))
+}
+
+// findMissingSteps tells, for each step of a recording in order, whether the script lacks it.
+func (s *Session) findMissingSteps(recording *script.Script) []bool {
+	return rundoc.Open(recording, s.Timeline.Start().State()).FindMissingSteps(s.History.Opened())
 }
 
 // CanRestoreEdits reports whether RestoreRecording would restore all edits of a recording in a session of a script.
 func CanRestoreEdits(recording, source *script.Script, protocols script.Registry) bool {
 	trial, err := Open(source, protocols)
 	if err != nil || !CanContinue(recording, source, protocols) {
+		return false
+	}
+
+	mayHaveDeletedSteps := recording.Head.Encoding < firstEncodingWithRemarks && trial.isScriptARecording()
+	if mayHaveDeletedSteps && slices.Contains(trial.findMissingSteps(recording), true) { // it does not say whose they are
 		return false
 	}
 

@@ -16,6 +16,8 @@ import (
 
 const (
 	msgOtherSteps    = "The script has changed, so the steps of your last run no longer fit it. They are kept as a branch."
+	msgDeletedSteps  = "The file has changed, so the last steps that you saw no longer fit it. They are left out."
+	msgOtherHeader   = "The file has another %s now. Yours is still in the last recording."
 	msgOtherText     = "The file and your unsaved edit have both changed the text at step %d. Both are kept."
 	msgNoText        = "The file no longer has the text at step %d. Your unsaved edit of it is kept."
 	msgLongText      = "The file has another text at step %d now, and no room for both. Yours is still in the last recording."
@@ -117,23 +119,23 @@ func (r *editRetaker) retakeEdit(kind script.EntryKind, replaced, edited string)
 		err = j.Annotate(kind, merged)
 	}
 
-	switch {
+	switch step := r.session.Timeline.Cursor().Step; {
 	case err != nil: // together they are too long
-		r.noteConflict(msgLongText, true)
+		r.noteConflict(fmt.Sprintf(msgLongText, step), true)
 	case !isConflict:
 	case kind == script.Ask:
-		r.noteConflict(msgOtherQuestion, true)
+		r.noteConflict(fmt.Sprintf(msgOtherQuestion, step), true)
 	case current == "":
-		r.noteConflict(msgNoText, false)
+		r.noteConflict(fmt.Sprintf(msgNoText, step), false)
 	default:
-		r.noteConflict(msgOtherText, false)
+		r.noteConflict(fmt.Sprintf(msgOtherText, step), false)
 	}
 }
 
-// noteConflict notes that the script has changed the text of the edit at the cursor. format takes the step's number.
-func (r *editRetaker) noteConflict(format string, isLeftOut bool) {
+// noteConflict notes that the script has changed what an edit has changed.
+func (r *editRetaker) noteConflict(message string, isLeftOut bool) {
 	if r.conflict == "" || (isLeftOut && !r.hasLeftOut) {
-		r.conflict = fmt.Sprintf(format, r.session.Timeline.Cursor().Step)
+		r.conflict = message
 	}
 	r.hasLeftOut = r.hasLeftOut || isLeftOut
 }
@@ -199,7 +201,11 @@ func (r *editRetaker) isScriptText(e *script.Entry) bool {
 // retakeHeader repeats the edits of the title, the speed, the pauses and the trim. names has the recording's points.
 func (r *editRetaker) retakeHeader(names *script.Names) {
 	s := r.session
-	_ = s.Journal.EditHeader(recfile.WithUnsavedHeaderEdits(s.Journal.Header(), r.recording)) // it comes from a file
+	h, replaced, edited := s.Journal.Header(), recfile.FindReplacedHeader(r.recording), &r.recording.Head
+	h.Title = mergeSetting(r, "title", replaced.Title, edited.Title, h.Title)
+	h.Speed = mergeSetting(r, "speed", replaced.Speed, edited.Speed, h.Speed)
+	h.NoPauses = mergeSetting(r, "setting for pauses", replaced.NoPauses, edited.NoPauses, h.NoPauses)
+	_ = s.Journal.EditHeader(h) // it comes from a file
 
 	start, doc := s.Timeline.Start(), s.History.Doc()
 	trim, old := s.History.Opened().TrimEvenIfResting(), doc.TrimEvenIfResting()
@@ -216,9 +222,28 @@ func (r *editRetaker) retakeHeader(names *script.Names) {
 			old = old.Within(names.Has) // a recording has only as much of it as it has reached
 		}
 	}
-	if trim != old {
+
+	hasNewTrim := recfile.HasFileSteps(r.recording) && !recfile.IsFileTrim(r.recording, s.History.Opened().Head())
+	switch {
+	case trim == old:
+	case hasNewTrim && recfile.HasUnsavedTrim(r.recording):
+		r.noteConflict(fmt.Sprintf(msgOtherHeader, "trim"), true)
+	default:
 		s.Journal.ReplaceTrim(trim)
 	}
+}
+
+// mergeSetting returns the user's value for a key of the header, unless their file has changed it too.
+func mergeSetting[T comparable](r *editRetaker, name string, replaced, edited, current T) T {
+	switch {
+	case edited == replaced || edited == current:
+		return current
+	case current == replaced || r.session.Script.BuiltIn:
+		return edited
+	}
+
+	r.noteConflict(fmt.Sprintf(msgOtherHeader, name), true)
+	return current
 }
 
 // hasRestingTrim reports whether the steps of a log's trim are undone. Saving leaves such a trim out of the file, so only the log has it.

@@ -48,7 +48,7 @@ type Document struct {
 	onDisk      []byte      // the file as it was last read or written
 	storedDraft string      // the path of the one whose edits the run has, or ""
 	draftLog    string      // the recording of a restored draft, as long as that has the edits as unsaved
-	isCopy      bool        // the run has been saved under this name, and began as another script
+	original    *Document   // nil unless the run has been saved under this name, and began as another script
 	inPlaceErr  error       // see checkInPlace
 	hasOtherRun func() bool // reports whether the file did not have the run that was opened; may be nil
 }
@@ -92,13 +92,21 @@ func (d *Document) checkInPlace() error {
 	return d.inPlaceErr
 }
 
-// Created returns the document of a copy that has just been written. A later save writes it again.
-func Created(path string, text []byte) Document {
-	return Document{Origin: UserFile, Path: path, onDisk: text, isCopy: true}
+// CopiedTo returns the document of a copy of the run that has just been written. A later save writes it again.
+func (d *Document) CopiedTo(path string, text []byte) Document {
+	return Document{Origin: UserFile, Path: path, onDisk: text, original: new(*d.Original())}
 }
 
 // IsScriptsFile reports whether the document is the user's file from which the run was opened, and with which it is resumed.
-func (d *Document) IsScriptsFile() bool { return d.Origin == UserFile && !d.isCopy }
+func (d *Document) IsScriptsFile() bool { return d.Origin == UserFile && d.original == nil }
+
+// Original returns the document that the run had before it was saved under another name, or else d.
+func (d *Document) Original() *Document {
+	if d.original != nil {
+		return d.original
+	}
+	return d
+}
 
 // printRun prints a script without the parts that depend on how it is opened.
 func printRun(s *script.Script) string {

@@ -123,7 +123,11 @@ func (d *Document) settleDraftLog() {
 	end := script.End()
 	log, _ := os.ReadFile(d.draftLog)
 	if bytes.HasSuffix(log, []byte(end.String()+"\n")) {
-		_ = userdata.Replace(d.draftLog, userdata.Text(recfile.WithEditsSaved(string(log))))
+		settled := recfile.WithEditsSaved(string(log))
+		if file, err := d.Script(); err == nil && file.Head.Encoding > 0 { // a hand-written file takes no new steps
+			settled = recfile.WithStepsSaved(settled)
+		}
+		_ = userdata.Replace(d.draftLog, userdata.Text(settled))
 	}
 	d.draftLog = ""
 }

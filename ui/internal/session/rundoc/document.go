@@ -28,6 +28,8 @@ type Doc struct {
 	saved    Position
 	diverges bool // the file's fingerprints are not those of its points
 	revision int  // see Revision
+
+	hasSavedOwn bool // the file has the user's own steps too; see Editor.Saved
 }
 
 // visitIndex lists the visits to each point. Successive versions of a Doc share it, so that a step takes constant time.

@@ -16,6 +16,8 @@ type Editor struct {
 	// View selects the tour that Forward follows.
 	View     View
 	Observer Observer
+	// HasEditableFile makes the log tell the file's steps and trim from the user's. It must be set before StartLog.
+	HasEditableFile bool
 
 	doc    *Doc
 	opened *Doc

@@ -271,6 +271,8 @@ func (e *Editor) StartLog(made script.Head, promisesEnd bool, out io.Writer) {
 	head.Title, head.Speed, head.NoPauses = file.Title, file.Speed, file.NoPauses
 
 	e.log = newLog(e.doc, head, out)
+	e.log.describesFile = e.HasEditableFile
+	e.log.noteFileTrim(e.saved.Head())
 	if e.saved.Start() != e.doc.Start() {
 		e.log.addDraft(e.doc, e.saved)
 	}

@@ -22,6 +22,11 @@ type log struct {
 
 	savedTrim *Trim          // that of the script's own file; nil if a draft has another
 	original  map[int]*Visit // see draftChanges
+	newSteps  map[int]bool   // likewise
+
+	describesFile bool   // the lines say which steps and which trim the script's file has
+	isInFile      bool   // they say that it has the last step
+	fileTrim      [2]int // the begin and the end that they give
 }
 
 func newLog(d *Doc, head script.Head, out io.Writer) *log {
@@ -37,7 +42,7 @@ func newLog(d *Doc, head script.Head, out io.Writer) *log {
 // addDraft writes all that the run of a draft has changed in its file, even where it has not been revealed.
 func (l *log) addDraft(d, file *Doc) {
 	changes := d.findChanges(file)
-	l.original = changes.original
+	l.original, l.newSteps = changes.original, changes.newSteps
 	if changes.hasTrim {
 		l.savedTrim, l.set = nil, Trim{Begin: -1} // so that even a deletion is written
 	}
@@ -54,6 +59,26 @@ func (l *log) noteSaved(d *Doc) {
 	}
 	l.savedTrim = new(d.trim)
 	l.add(recfile.SavedEdit())
+	l.commit(d)
+}
+
+// noteFileTrim records the trim in the header of the script's own file.
+func (l *log) noteFileTrim(file script.Head) {
+	if l == nil || !l.describesFile || l.fileTrim == [2]int{file.Begin, file.End} {
+		return
+	}
+	l.fileTrim = [2]int{file.Begin, file.End}
+	l.add(recfile.FileTrimEdit(file))
+	l.write(l.flush())
+}
+
+// noteStepsSaved records that the script's own file has all steps so far.
+func (l *log) noteStepsSaved(d *Doc) {
+	if l == nil || !l.describesFile {
+		return
+	}
+	l.isInFile = true
+	l.add(recfile.SavedStepsEdit())
 	l.commit(d)
 }
 
@@ -109,6 +134,11 @@ func (l *log) addVisit(d *Doc, v *Visit) {
 	} else {
 		l.writeVisit(d, v)
 	}
+	if isInFile := !v.IsOwn && !l.newSteps[v.ID]; l.describesFile && v.IsStep && isInFile != l.isInFile {
+		l.isInFile = isInFile
+		l.add(recfile.StepsEdit(isInFile))
+	}
+
 	l.moveOf[v.ID], l.lastCut = l.moves, max(l.lastCut, d.cuts[v.At])
 	l.commit(d)
 }

@@ -18,13 +18,14 @@ var textKinds = []script.EntryKind{script.Chapter, script.Narrate, script.Ask}
 // draftChanges is how the run of a draft differs from the file's.
 type draftChanges struct {
 	original  map[int]*Visit // by the ID of a changed visit, the file's; one without entries if the file lacks it
+	newSteps  map[int]bool   // the IDs of the visits to points that the file lacks
 	lastVisit int            // the ID of the last changed visit, or of the one that a new trim needs
 	hasTrim   bool           // the trim is new or deleted
 }
 
 // findChanges compares the run of a draft with that of its file.
 func (d *Doc) findChanges(file *Doc) draftChanges {
-	changes := draftChanges{original: map[int]*Visit{}}
+	changes := draftChanges{original: map[int]*Visit{}, newSteps: map[int]bool{}}
 	inFile := d.matchPoints(file)
 	for _, v := range d.visits {
 		original := file.findCounterpart(v, inFile[v.At])
@@ -32,7 +33,7 @@ func (d *Doc) findChanges(file *Doc) draftChanges {
 			changes.original[v.ID], changes.lastVisit = original, v.ID
 		}
 		if original == nil {
-			changes.original[v.ID] = &Visit{}
+			changes.original[v.ID], changes.newSteps[v.ID] = &Visit{}, true
 		}
 	}
 
@@ -54,7 +55,7 @@ func (d *Doc) matchPoints(file *Doc) map[*timeline.Point]*timeline.Point {
 
 	steps := map[step]*timeline.Point{}
 	for _, v := range file.visits {
-		if v.IsStep && (!v.IsOwn || file.IsRecording()) { // a hand-written file takes no new steps
+		if v.IsStep && (!v.IsOwn || file.hasSavedOwn) {
 			steps[step{v.At.Parent, v.At.Choice, v.At.Timing}] = v.At
 		}
 	}
@@ -66,6 +67,17 @@ func (d *Doc) matchPoints(file *Doc) map[*timeline.Point]*timeline.Point {
 		}
 	}
 	return inFile
+}
+
+// FindMissingSteps tells, for each step of the run in order, whether a file's run lacks it.
+func (d *Doc) FindMissingSteps(file *Doc) (isMissing []bool) {
+	inFile := d.matchPoints(file)
+	for _, v := range d.visits {
+		if v.IsStep {
+			isMissing = append(isMissing, inFile[v.At] == nil)
+		}
+	}
+	return isMissing
 }
 
 // findCounterpart returns the visit to p that a visit of another run stands for. It returns nil if p is nil.
@@ -146,6 +158,17 @@ func (e *Editor) Saved() *Doc { return e.saved }
 func (e *Editor) NoteSaved() {
 	e.saved = e.doc
 	e.log.noteSaved(e.doc)
+}
+
+// NoteWritten is NoteSaved for a file that has just been written. A recording then has the user's steps too.
+func (e *Editor) NoteWritten() {
+	e.NoteSaved()
+	e.log.noteFileTrim(e.doc.Addition(e.doc.saved).Head)
+	if e.doc.IsRecording() {
+		e.saved = e.doc.fork()
+		e.saved.hasSavedOwn = true
+		e.log.noteStepsSaved(e.doc)
+	}
 }
 
 // LogDetached records that the script is a draft of an old version of its file.

@@ -37,7 +37,8 @@ var (
 	// as "Edit 2: moved the crash earlier" or "Edit title before Monday".
 	anyEdit = regexp.MustCompile(strings.Join([]string{
 		`^edit\s+(?:title|(?:speed|pauses)\s+\S+$|(?:[a-z]+|move\s+)\d+\s+(?:note|chapter|question))(?:\s|$)`, // the recorder's words, with any value
-		`^edit (?:added|saved|saved trim|discarded|detached)$`,
+		`^edit (?:added|(?:file|own|saved) steps|saved|saved trim|discarded|detached)$`,
+		fileTrimEdit.String(),
 		`(?i:^edit\W+(?:trim\s+\d|speed\s+[\d.+-]\S*$|pauses\s+(?:true|false)$))`,
 		`(?i:^edit\W+(?:[a-z]*\d+\s+)?(?:title|note|chapter|question)s?\s*["'“„\x60])`,
 		`^edit\s+(?:[a-z]+|move\s+)\d+\s+(?:\S+\s+)?(?:-\d+\s+)?"`,                 // the kind of text is misspelt or missing
@@ -166,8 +167,11 @@ func (o *outline) applyEdit(h *script.Head, comment string) error {
 	case addedEdit:
 		o.add(newTrace(addedEdit, ""))
 		return nil
-	case detachedEdit:
-		o.add(script.Entry{Kind: script.Blank, Text: detachedEdit}) // a trace that saving does not settle
+	case detachedEdit, fileStepsEdit, ownStepsEdit:
+		o.add(script.Entry{Kind: script.Blank, Text: comment}) // a trace that is no unsaved edit
+		return nil
+	case savedStepsEdit:
+		o.settleSteps()
 		return nil
 	case savedEdit, discardedEdit:
 		o.settleEdits(isUnsaved)
@@ -177,6 +181,10 @@ func (o *outline) applyEdit(h *script.Head, comment string) error {
 		return nil
 	}
 
+	if fileTrimEdit.MatchString(comment) {
+		o.visits[0].entries = append(o.visits[0].entries, script.Entry{Kind: script.Blank, Text: comment})
+		return nil
+	}
 	if trimEdit.MatchString(comment) {
 		return o.applyTrimEdit(h, comment)
 	}
@@ -196,9 +204,10 @@ func (o *outline) applyEdit(h *script.Head, comment string) error {
 		return o.visits[moves].applyTextEdit(m[2], m[3])
 	}
 	if m := headerEdit.FindStringSubmatch(comment); m != nil {
+		replaced := *h
 		err := applyHeaderEdit(h, m[1], m[2])
-		if err == nil {
-			o.visits[0].entries = append(o.visits[0].entries, newTrace(comment, ""))
+		for _, inverse := range HeaderEdits(h, &replaced) {
+			o.visits[0].entries = append(o.visits[0].entries, newTrace(comment, inverse.Text))
 		}
 		return err
 	}

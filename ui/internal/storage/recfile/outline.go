@@ -37,6 +37,7 @@ type point struct {
 	visits       []*visit
 	followsEnd   bool // see FollowsScriptEnd
 	isHidden     bool // its step was undone or removed, and has not been taken again
+	wasInFile    bool // a log says that its script's file had that step; set by findDeleted
 }
 
 func (p *point) id() string { return timeline.BranchName(p.branch) + strconv.Itoa(p.step) }

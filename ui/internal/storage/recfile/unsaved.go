@@ -1,6 +1,8 @@
 package recfile
 
 import (
+	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -11,6 +13,10 @@ import (
 // which of its lines that file lacks. Besides the edits themselves, it has these comments:
 //
 //	# edit added         the next line, such as a mark, is the user's
+//	# edit file steps    from the last step on, the steps are the file's
+//	# edit own steps     from the last step on, they are the user's, as they are at the start of a log
+//	# edit saved steps   the file has all steps so far, and the next ones
+//	# edit file trim 2 9 the file's header has this begin and end; at the start of a log, it has none
 //	# edit saved         the file has all edits so far
 //	# edit saved trim    the last edit of the trim only repeats the file's
 //	# edit discarded     the user has given up all edits so far
@@ -18,15 +24,60 @@ import (
 //
 // ApplyEdits leaves a trace of each edit that is still unsaved. A trace is a blank line, whose fields are never printed.
 const (
-	addedEdit     = "edit added"
-	savedEdit     = "edit saved"
-	savedTrimEdit = "edit saved trim"
-	discardedEdit = "edit discarded"
-	detachedEdit  = "edit detached"
+	addedEdit      = "edit added"
+	fileStepsEdit  = "edit file steps"
+	ownStepsEdit   = "edit own steps"
+	savedStepsEdit = "edit saved steps"
+	savedEdit      = "edit saved"
+	savedTrimEdit  = "edit saved trim"
+	discardedEdit  = "edit discarded"
+	detachedEdit   = "edit detached"
 )
 
 // AddedEdit returns the comment that precedes a line of the user's which is neither a move nor a text.
 func AddedEdit() script.Entry { return script.Entry{Kind: script.Comment, Text: addedEdit} }
+
+// StepsEdit returns the comment which says whether the script's file has the last step and the next ones.
+func StepsEdit(areInFile bool) script.Entry {
+	if areInFile {
+		return script.Entry{Kind: script.Comment, Text: fileStepsEdit}
+	}
+	return script.Entry{Kind: script.Comment, Text: ownStepsEdit}
+}
+
+// SavedStepsEdit returns the comment which says that the script's file has all steps so far.
+func SavedStepsEdit() script.Entry { return script.Entry{Kind: script.Comment, Text: savedStepsEdit} }
+
+var fileTrimEdit = regexp.MustCompile(`^edit file trim \d{1,7} \d{1,7}$`)
+
+// FileTrimEdit returns the comment which says that the script's file has the begin and the end of a header.
+func FileTrimEdit(h script.Head) script.Entry {
+	return script.Entry{Kind: script.Comment, Text: fmt.Sprintf("edit file trim %d %d", h.Begin, h.End)}
+}
+
+// IsFileTrim reports whether a header has the begin and the end that a log has last recorded for its script's file.
+func IsFileTrim(log *script.Script, h script.Head) bool {
+	recorded := FileTrimEdit(script.Head{}).Text
+	for _, e := range log.Entries {
+		if IsTrace(e) && fileTrimEdit.MatchString(e.Text) {
+			recorded = e.Text
+		}
+	}
+	return recorded == FileTrimEdit(h).Text
+}
+
+// HasFileSteps reports whether a log marks any steps as those of its script's file.
+func HasFileSteps(log *script.Script) bool { return slices.ContainsFunc(log.Entries, isStepsTrace) }
+
+func isStepsTrace(e script.Entry) bool {
+	return e.Kind == script.Blank && (e.Text == fileStepsEdit || e.Text == ownStepsEdit)
+}
+
+// settleSteps notes that the script's file has all steps so far.
+func (o *outline) settleSteps() {
+	o.settleEdits(isStepsTrace)
+	o.visits[0].entries = append(o.visits[0].entries, script.Entry{Kind: script.Blank, Text: fileStepsEdit})
+}
 
 // SavedEdit returns the comment which says that the script's file has all edits so far.
 func SavedEdit() script.Entry { return script.Entry{Kind: script.Comment, Text: savedEdit} }
@@ -47,6 +98,9 @@ func WithEditsDiscarded(log string) string { return appendComment(log, discarded
 
 // WithEditsSaved returns the text of a log whose edits another run has saved in the script's file.
 func WithEditsSaved(log string) string { return appendComment(log, savedEdit) }
+
+// WithStepsSaved returns the text of a log whose steps another run has saved in the script's file.
+func WithStepsSaved(log string) string { return appendComment(log, savedStepsEdit) }
 
 func appendComment(log, comment string) string {
 	end := script.End()
@@ -110,14 +164,15 @@ func HasUnsavedTrim(log *script.Script) bool {
 	return slices.ContainsFunc(log.Entries, func(e script.Entry) bool { return isUnsaved(e) && IsAppliedTrim(e) })
 }
 
-// WithUnsavedHeaderEdits returns a header with the title, the speed and the pauses of a log, where those are unsaved edits.
-func WithUnsavedHeaderEdits(h script.Head, log *script.Script) script.Head {
-	for _, e := range log.Entries {
-		if !isUnsaved(e) {
+// FindReplacedHeader returns a log's header with the title, the speed and the pauses that it had before its unsaved edits.
+func FindReplacedHeader(log *script.Script) script.Head {
+	h := log.Head
+	for _, e := range slices.Backward(log.Entries) {
+		if !isUnsaved(e) || !headerEdit.MatchString(e.Text) {
 			continue
 		}
-		if m := headerEdit.FindStringSubmatch(e.Text); m != nil {
-			_ = applyHeaderEdit(&h, m[1], m[2]) // it has been applied before
+		if m := headerEdit.FindStringSubmatch(e.Because); m != nil {
+			_ = applyHeaderEdit(&h, m[1], m[2]) // the header has had that value
 		}
 	}
 	return h
