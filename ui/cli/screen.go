@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -13,7 +12,6 @@ import (
 	"synod/presets"
 	"synod/ui/internal/feature/export/transcript"
 	"synod/ui/internal/picture/canvas"
-	"synod/ui/internal/session"
 	"synod/ui/internal/storage/config"
 	"synod/ui/internal/storage/playlist"
 	"synod/ui/internal/storage/recfile"
@@ -391,11 +389,7 @@ func (a *app) continueLast(name string, layoutGiven bool) error {
 		a.nameLastRecording(r)
 		a.screen.at = tui.AtEnd
 		lecture := playlist.FindShown(r.Path)
-		file := a.restoreSource(&r, lecture)
-		a.screen.source = session.SourceOf(s, file, r.Name, presets.Protocols())
-		if a.screen.source == nil && file != nil && !file.BuiltIn && file.File != "" {
-			a.warnf("%s has changed, so your last run no longer fits it; this is that run, and the file stays as it is", filepath.Base(file.File))
-		}
+		a.screen.source = a.findSource(s, a.restoreSource(&r, lecture), r.Name)
 		_, warnings, _ := recfile.Resolve(s, a.screen.source) // the source has the script of an old what-if
 		a.warnOfIgnoredLines(warnings)
 		if layout := userdata.KeptLayout(r.Path); !layoutGiven && slices.Contains(tui.Layouts, layout) {
