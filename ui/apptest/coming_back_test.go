@@ -171,6 +171,86 @@ func TestResumeSaysThatTheStepsHaveChanged(t *testing.T) {
 	})
 }
 
+// recordedTalkWithBranch returns a recording of writtenTalk, and the same with a what-if that has a note.
+func recordedTalkWithBranch(t *testing.T) (plain, branched string) {
+	openTalk(t, writtenTalk).press("r", "ctrl+u").submit("recorded").quit()
+	plain = readFile(t, "recorded.synod")
+	openTalk(t, plain).press("right", "right").runCommands("crash A1").press(`"`).submit("On the branch.").press("r", "enter").quit()
+	time.Sleep(time.Second)
+	return plain, readFile(t, "talk.synod")
+}
+
+func TestUnsavedNoteIsSavedWithoutADeletedBranch(t *testing.T) {
+	for _, resumes := range []bool{false, true} {
+		inEmptyHome(t, func(t *testing.T) {
+			plain, branched := recordedTalkWithBranch(t)
+			openTalk(t, branched).press("home", `"`).submit("Mine.").quit()
+
+			if resumes {
+				resumeTalk(t, plain).press("r", "enter").expect("Saved")
+			} else {
+				openTalk(t, plain).press("r").expect("Your edits are back.").press("r", "enter").expect("Saved")
+			}
+			if got, want := readFile(t, "talk.synod"), strings.Replace(plain, "---\n", "---\n> Mine.\n", 1); got != want {
+				t.Errorf("resumes = %t: got the file\n%s\nwant\n%s", resumes, got, want)
+			}
+		})
+	}
+}
+
+func TestOwnStepsSurviveTheDeletionOfAnEarlierBranch(t *testing.T) {
+	inEmptyHome(t, func(t *testing.T) {
+		plain, branched := recordedTalkWithBranch(t)
+		p := openTalk(t, branched).press("home", "right").runCommands("crash A2", "crash A3").press("left", `"`)
+		p.submit("Mine.").quit()
+
+		resumeTalk(t, plain).expect("Mine.").press("r", "enter").expect("Saved")
+		got := readFile(t, "talk.synod")
+		if !strings.Contains(got, "you crash A3") || !strings.Contains(got, "Mine.") || strings.Contains(got, "crash A1") {
+			t.Errorf("got the file\n%s\nwant the crashes of A2 and A3 with their note, and none of A1", got)
+		}
+	})
+}
+
+func TestTitleOfTheFileOutlivesAnUnsavedOne(t *testing.T) {
+	inEmptyHome(t, func(t *testing.T) {
+		openTalk(t, writtenTalk).press("_", "t", "ctrl+u").submit("Mine").press("esc").quit()
+		resumeTalk(t, writtenTalk).expect("Mine").quit()
+		resumeTalk(t, correctedTalk).expect("Better", "another title").quit()
+		openTalk(t, correctedTalk).press("r").expect("without any later changes", "Mine")
+	})
+}
+
+func TestTrimOfTheFileOutlivesAnUnsavedOne(t *testing.T) {
+	withEnd := func(end int) string { return strings.Replace(writtenTalk, "---", fmt.Sprintf("end: %d\n---", end), 1) }
+	for fileEnd, want := range map[int]int{5: 2, 4: 4} {
+		inEmptyHome(t, func(t *testing.T) {
+			p := openTalk(t, withEnd(5)).repeat(3, "right")
+			p.session().Journal.SetTrim(0, 2)
+			p.quit()
+
+			p = resumeTalk(t, withEnd(fileEnd))
+			if _, end := p.session().Journal.Trim(); end != want || strings.Contains(p.screenText(), "another trim") != (fileEnd == 4) {
+				t.Errorf("the trim ends at step %d, want %d, and a notice only if that is the file's:\n%s", end, want, p.screenText())
+			}
+		})
+	}
+}
+
+func TestExportOfTheLastRunHasTheFileAsItIsNow(t *testing.T) {
+	go serveCommands(t)
+	inEmptyHome(t, func(t *testing.T) {
+		openTalk(t, writtenTalk).press("right", `"`).submit(" Discarded.").quit()
+		openTalk(t, correctedTalk).press("D").quit()
+
+		_ = userdata.KeepList("talk.synod") // as synod open does
+		got, err := callCommand("", "export", "--last", "-f", "md")
+		if !strings.Contains(got, "Theirs.") || strings.Contains(got, "Discarded") || strings.Contains(got, "note901x") {
+			t.Errorf("got %v and the export\n%s\nwant only the corrected note", err, got)
+		}
+	})
+}
+
 func TestResumeTakesTheTrimOfTheFileAsItIsNow(t *testing.T) {
 	inEmptyHome(t, func(t *testing.T) {
 		openTalk(t, strings.Replace(writtenTalk, "---", "end: 2\n---", 1)).repeat(3, "right").quit()

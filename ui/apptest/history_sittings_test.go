@@ -59,6 +59,9 @@ func newSittingsSequence(seed int) historySequence {
 	for range 8 + random.IntN(18) {
 		s.moves = append(s.moves, drawHistoryMove(random, verbs))
 	}
+	if s.start != "playlist" {
+		s.moves = append(s.moves, historyMove{"cut", random.IntN(16)})
+	}
 	return s
 }
 
@@ -110,6 +113,10 @@ func runSittings(t *testing.T, h *historyTrial, sequence historySequence) {
 		s.begin(t, sequence.start)
 		for _, m := range sequence.moves {
 			time.Sleep(time.Second)
+			if m.verb == "cut" { // the model does not follow a run that no longer fits its file
+				s.cut(m.arg)
+				break
+			}
 			s.do(m)
 			s.checkRun(lawCorrected)
 		}
@@ -333,6 +340,7 @@ func (s *sittings) resume(isKilled bool, between func()) {
 	if !isKilled {
 		s.quit()
 	}
+	steps := s.readSteps()
 	between()
 
 	h.keys = append(h.keys, "| open --last |")
@@ -345,7 +353,7 @@ func (s *sittings) resume(isKilled bool, between func()) {
 	o.Source = session.SourceOf(o.Open, file, last.Name, presets.Protocols())
 	s.launch(o)
 
-	if status := h.m.app.Status(); strings.Contains(status, "no longer fit") {
+	if status := h.m.app.Status(); strings.Contains(status, "no longer fit") && slices.Equal(steps, s.readSteps()) {
 		h.judge(lawCorrected, "the steps are the same, but it says: "+status)
 	}
 }
