@@ -70,6 +70,12 @@ type Quorum struct {
 	By    NodeID // the node that counted it; "" if it comes from a derived fact
 	Nodes []NodeID
 
+	// IsAll is set if the node has waited for every current member of its group. Such a quorum tolerates
+	// no fault: a member that is silent has to be removed first.
+	IsAll bool
+	// Caveat is a clause, such as "dev3 counted twice", if Nodes would not be enough with one response each.
+	Caveat string
+
 	// Name, such as "accept" or "read", gives its members a badge. A quorum that Reads is compared
 	// with the last one of the same Key that does not, to show their overlap.
 	Name  string

@@ -347,7 +347,7 @@ func (m member) minLogEnd() int {
 func (m member) ackReplicated(w pendingAppend, fx *engine.Effects) {
 	m.explainAck(w, fx)
 	if fx.Explaining() && m.waitForAll {
-		fx.Quorum(m.idsOf(m.effectiveISR())...)
+		fx.Formed(engine.Quorum{Nodes: m.idsOf(m.effectiveISR()), IsAll: true})
 	}
 	m.sendAppended(w, fx)
 }

@@ -5,8 +5,10 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/timeline"
 	"synod/internal/prose"
+	"synod/ui/internal/narrate"
 	"synod/ui/internal/narrate/delay"
 	"synod/ui/internal/narrate/outlook"
 )
@@ -92,7 +94,7 @@ func describeQuorumWithout(p *timeline.Point, missed []engine.Choice) string {
 	}
 	for _, q := range step.Quorums {
 		// If all its members have missed a message too, the quorum is that of another attempt.
-		if !slices.ContainsFunc(q.Nodes, func(id engine.NodeID) bool { return !hasMissed(id) }) {
+		if !toleratesFaults(sys, q) || !slices.ContainsFunc(q.Nodes, func(id engine.NodeID) bool { return !hasMissed(id) }) {
 			continue
 		}
 
@@ -105,9 +107,27 @@ func describeQuorumWithout(p *timeline.Point, missed []engine.Choice) string {
 				absent = append(absent, name(n.ID))
 			}
 		}
-		if absent != nil {
-			return prose.List(members) + prose.Plural(len(members), " was", " were") + " a quorum without " + prose.List(absent) + "."
+		if absent == nil {
+			continue
 		}
+
+		sentence := prose.List(members) + prose.Plural(len(members), " was", " were") + " a quorum without " + prose.List(absent) + "."
+		if q.Caveat != "" {
+			return narrate.WithDisplayNames(sys, q.Caveat) + ", so " + sentence
+		}
+		return sentence
 	}
 	return ""
+}
+
+// toleratesFaults reports whether q shows that its members are enough without the other voters. It does not if the protocol waits
+// for all current members. Nor does it if the protocol needs a majority and has settled for less, as when a rule is off.
+func toleratesFaults(sys *engine.System, q engine.Quorum) bool {
+	voters := map[engine.HostID]bool{}
+	for _, n := range sys.Nodes() {
+		if outlook.IsVoter(sys, n.ID) {
+			voters[n.Host] = true
+		}
+	}
+	return !q.IsAll && (!declare.Of(sys).UsesMajorities || 2*len(q.Nodes) > len(voters))
 }

@@ -1,11 +1,14 @@
 package story
 
 import (
+	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/ui/internal/narrate"
@@ -79,12 +82,7 @@ func courseClaims() []claim {
 			}
 			return o.isLeader(m[1]) && o.countTakeovers() > 0 && !slices.ContainsFunc(o.listValues(), isLacking)
 		}},
-		{`(.+) (?:was|were) a quorum without (.+)\.`, func(o *oracle, m []string) bool {
-			isNamed := func(q engine.Quorum) bool { return areSame(prose.FormatEach(q.Nodes, o.name), splitList(m[1])) }
-			isMember := func(name string) bool { return slices.Contains(splitList(m[1]), name) }
-			return !slices.ContainsFunc(splitList(m[2]), isMember) &&
-				slices.ContainsFunc(o.end.Line()[1:], func(p *timeline.Point) bool { return slices.ContainsFunc(p.Explain().Quorums, isNamed) })
-		}},
+		{quorumWithout.String(), (*oracle).hasQuorumWithout},
 		{`(\w+) has remained the [\w ]+\.`, func(o *oracle, m []string) bool {
 			elected := o.w.System().Schema().Elected
 			split := o.faults[slices.IndexFunc(o.faults, func(p *timeline.Point) bool { return p.Choice.Verb == engine.PartitionHosts })]
@@ -114,6 +112,30 @@ func courseClaims() []claim {
 			return hasHeld(m[1]) && hasHeld(m[2]) && o.hasLostSession()
 		}},
 	}
+}
+
+var quorumWithout = regexp.MustCompile(`(?:(\w+ counted [\w ,]+), so )?(\w+(?:, \w+)*(?: and \w+)?) (?:was|were) a quorum without ([^.]+)\.`)
+
+// hasQuorumWithout checks that some nodes were enough although others were silent. That a step has marked them as a quorum
+// does not show it, since a step marks whatever its node has waited for.
+func (o *oracle) hasQuorumWithout(m []string) bool {
+	hasCaveat, members, absent := m[1] != "", splitList(m[2]), splitList(m[3])
+	isMember := func(name string) bool { return slices.Contains(members, name) }
+	isTooSmall := declare.Of(o.w.System()).UsesMajorities && len(members) <= len(absent)
+	if o.w.Protocol().Name == "write-all" || isTooSmall || slices.ContainsFunc(absent, isMember) {
+		return false
+	}
+
+	isNamed := func(q engine.Quorum) bool {
+		if o.w.Protocol().Name == "quorum" { // the type of its evidence is internal to the store
+			responses := reflect.ValueOf(q.Evidence).Elem().FieldByName("Counted").Len()
+			if responses > len(q.Nodes) && !hasCaveat {
+				return false
+			}
+		}
+		return areSame(prose.FormatEach(q.Nodes, o.name), members) && (!hasCaveat || narrate.WithDisplayNames(o.w.System(), q.Caveat) == m[1])
+	}
+	return slices.ContainsFunc(o.end.Line()[1:], func(p *timeline.Point) bool { return slices.ContainsFunc(p.Explain().Quorums, isNamed) })
 }
 
 // findFirstFault returns the first step that is a fault or a duplicate.
