@@ -33,6 +33,9 @@ func (r requestResults) endsDifferently() bool {
 	return r.isFinished() && r.baseline.result != r.changed.result
 }
 
+// readsOtherValue reports whether the request returns a value in the changed run, and has another result in the baseline.
+func (r requestResults) readsOtherValue() bool { return r.endsDifferently() && r.changed.value != "" }
+
 // isAmong reports whether the request is one of some attempts in the changed run.
 func (r requestResults) isAmong(attempts recap.Request) bool {
 	return r.changed.op != nil && slices.ContainsFunc(attempts, func(op *engine.Op) bool { return op.ID == r.changed.op.ID })

@@ -45,19 +45,29 @@ func (p *runPair) selectRequests(cited []*requestResults) (listed []requestResul
 	isCited := func(r requestResults) bool {
 		return slices.ContainsFunc(cited, func(other *requestResults) bool { return other != nil && other.key == r.key })
 	}
+	isListed := map[requestKey]bool{}
+	isListedRead := func(r requestResults) bool { return isListed[r.key] && r.readsOtherValue() }
+	isFirstRead := func(r requestResults) bool { return r.readsOtherValue() && p.firstRequest(isListedRead) == nil }
+
+	// Without its row, nobody would seem to have written what a listed read returns with the faults.
+	isReturned := func(write requestResults) bool {
+		returnsIt := func(r requestResults) bool { return isListedRead(r) && r.changed.value == write.changed.write.Value }
+		return write.isWrite() && p.firstRequest(returnsIt) != nil
+	}
+
 	preferences := []func(requestResults) bool{
 		isCited,
 		func(r requestResults) bool { return r.changed.write.WasMissed },
 		requestResults.wasMissed,
 		func(r requestResults) bool { return slices.Contains(p.with.Chosen, r.changed.write.Value) },
 		func(r requestResults) bool { return r.endsDifferently() && r.isWrite() },
-		p.isReturnedOnlyWithFaults,
+		isFirstRead,
+		isReturned,
 		func(r requestResults) bool { return r.endsDifferently() || r.baseline.isRetried != r.changed.isRetried },
 		requestResults.hasOtherFate,
 		requestResults.isWrite,
 		func(requestResults) bool { return true },
 	}
-	isListed := map[requestKey]bool{}
 	for _, isPreferred := range preferences {
 		for _, request := range p.requests {
 			if len(isListed) < maxLedgerRows && isPreferred(request) {
@@ -75,15 +85,6 @@ func (p *runPair) selectRequests(cited []*requestResults) (listed []requestResul
 		}
 	}
 	return listed, countOtherRequests(others)
-}
-
-// isReturnedOnlyWithFaults reports whether a request writes a value that a read returns only in the changed run. Without its
-// row, nobody would seem to have written that value.
-func (p *runPair) isReturnedOnlyWithFaults(write requestResults) bool {
-	returnsIt := func(r requestResults) bool {
-		return r.endsDifferently() && r.changed.value == write.changed.write.Value
-	}
-	return write.isWrite() && p.firstRequest(returnsIt) != nil
 }
 
 // countOtherRequests returns a line about the requests that the ledger does not list, or "" if there are none.

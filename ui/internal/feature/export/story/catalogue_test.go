@@ -3,6 +3,7 @@ package story
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -16,6 +17,7 @@ import (
 	"synod/ui/internal/narrate/recap"
 	"synod/ui/internal/session"
 	"synod/ui/internal/session/command"
+	"synod/ui/internal/session/whatif"
 )
 
 // This file is a catalogue of experiments that teachers do, each with the point that a teacher would make first. The points
@@ -431,4 +433,70 @@ func TestQuorumOfAnotherProposerExplainsNoTolerance(t *testing.T) {
 		"P2 propose fig; play 8; delay P1>A1 accept; delay P1>A2 accept; delay P1>A3 accept; play 15"}
 	closing := Close(openAtEnd(t, x.perform(t)))
 	expectText(t, joinSentences(closing.Headline, closing.Text()), "fig is chosen", "a quorum without")
+}
+
+func TestOnlyEnoughNodesAreCalledAQuorum(t *testing.T) {
+	const (
+		appends = "play 20; crash %[1]s; c1 append oak; play 60; restart %[1]s; play 30"
+		puts    = "play 20; crash %[1]s; c1 put bag tea; play 40; restart %[1]s; play 15"
+		propose = "crash %[1]s; P1 propose pear; play 15; restart %[1]s; play 5"
+	)
+	for _, c := range []struct{ config, lines, node, want string }{
+		{"kafka", appends, "R2", ""},
+		{"hdfs", appends, "DN2", ""},
+		{"gfs", appends, "CS2", ""},
+		{"write-all steady=true", appends, "R2", ""},
+		{"write-all steady=true members=4 copies=4", appends, "R2", ""},
+		{"raft servers=4", "clients on; " + appends, "S2", "were a quorum without S2."},
+		{"zab -wait-for-quorum", "play 25; crash %[1]s; c1 write oak via p1; play 15; restart %[1]s; play 30", "p3", ""},
+		{"multi-paxos servers=4", puts, "S4", "S1, S2 and S3 were a quorum without S4."},
+		{"paxos acceptors=4", propose, "A4", "A1, A2 and A3 were a quorum without A4."},
+		{"paxos acceptors=4 quorum1=3 quorum2=2", propose, "A4", "were a quorum without A4."},
+		{"quorum", puts, "dev3", "were a quorum without"},
+		{"riak nodes=3", "crash %[1]s; c1 put bag tea; play 10; restart %[1]s; play 15", "dev2", "counted twice, once as a fallback, so"},
+	} {
+		t.Run(c.config, func(t *testing.T) {
+			t.Parallel()
+			s := experiment{config: c.config, seed: 9, lines: fmt.Sprintf(c.lines, c.node)}.perform(t)
+			closing, reason := closeAndCheck(t, s), s.Inquiry.CompareWithoutFaults().Reason
+			if got := quorumWithout.FindString(reason); !strings.Contains(got, c.want) || (c.want == "" && strings.Contains(reason+closing, "quorum")) {
+				t.Errorf("got the reason %q and the closing %q, want %q about a quorum", reason, closing, c.want)
+			}
+		})
+	}
+}
+
+func TestReasonIsAboutWhatTheFaultsChanged(t *testing.T) {
+	for _, c := range []struct {
+		experiment
+		want string // a pattern
+	}{
+		{
+			experiment{config: "paxos acceptors=4", seed: 914, lines: "clients on; play 1; crash A1; crash A3; play 10; restart A1; play 15"},
+			`^At step \d+ the reason was “Only A2 and A4 are up[^”]+”\.$`,
+		},
+		{
+			experiment{config: "paxos", seed: 1, lines: "crash A1; crash A3; P1 propose pear; play 10; crash P1; restart A1; P2 propose fig; play 15"},
+			`No acceptor accepted pear\. The cluster was blocked for \d+ s\. At step .+Only A2 is up`,
+		},
+		{
+			experiment{config: "paxos", seed: 1, lines: "P1 propose pear; play 10; crash A1; P2 propose fig; play 15"},
+			`^A2 and A3 are up, which is a quorum\. A promise reported a vote for pear`,
+		},
+	} {
+		if got := c.perform(t).Inquiry.CompareWithoutFaults().Reason; !regexp.MustCompile(c.want).MatchString(got) {
+			t.Errorf("%s: got the reason %q, want it to match %q", c.lines, got, c.want)
+		}
+	}
+}
+
+func TestLedgerListsAReadBeforeTheWriteThatExplainsIt(t *testing.T) {
+	x := experiment{config: "cassandra nodes=6", seed: 701, lines: "c1 put bag anchovy at ALL; play 9; crash dev4 lose=disk; " +
+		"c2 put hat chutney at ALL; play 15; c1 put bag dumpling at ONE; play 9; restart dev4; c2 put bag endive at ALL; play 15; " +
+		"c2 get bag via dev6 at ALL; play 15"}
+	c := x.perform(t).Inquiry.CompareWithoutFaults()
+	rows := c.LedgerAt(len(c.Steps) - 1).Rows
+	if !slices.ContainsFunc(rows, func(r whatif.LedgerRow) bool { return r.Cells[1].Answer == "→ dumpling" }) {
+		t.Errorf("got the rows %v, want one for the read that returns dumpling", rows)
+	}
 }
