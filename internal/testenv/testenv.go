@@ -134,10 +134,11 @@ func UseOneThread(t testing.TB) {
 }
 
 // Tests allocate much and retain little, so collecting garbage less often saves much of their time.
-// The long searches retain more.
+// The long searches retain more. Each collection would also walk the memory profile, so that needs -memprofilerate.
 func init() {
+	runtime.MemProfileRate = 0
 	if Long() {
-		debug.SetGCPercent(400)
+		debug.SetGCPercent(700)
 		return
 	}
 	debug.SetGCPercent(1500)

@@ -15,20 +15,22 @@ func (p *program) readPlaces() map[string]string {
 	places := map[string]string{}
 	c := p.m.Canvas()
 	for y, row := range strings.Split(c.String(), "\n") {
-		previous := ""
+		previous, place := network.Target{}, ""
 		for x, r := range []rune(row) {
 			target, _ := c.TargetAt(x, y).(network.Target)
-			place := fmt.Sprint(target.Host, ">", target.Peer, " ", target.Choice.Line())
 			if target == (network.Target{}) || target.Peer == "L1" || target.Choice.To == "L1" {
-				previous = ""
+				place = ""
 				continue
 			}
 
-			if place != previous {
-				places[place] += " "
+			if place == "" || target != previous {
+				next := fmt.Sprint(target.Host, ">", target.Peer, " ", target.Choice.Line())
+				if next != place {
+					places[next] += " "
+				}
+				previous, place = target, next
 			}
 			places[place] += string(r)
-			previous = place
 		}
 	}
 	return places
