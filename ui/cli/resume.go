@@ -109,13 +109,16 @@ func (a *app) restoreUnrecordedScene(lecture *playlist.Shown) *tui.Scene {
 	}
 
 	_, _, kept := a.loadKeptSource(lecture, "")
-	isSaved := func(entry string) bool { return slices.Contains(lecture.Source().Entries, entry) }
-	list := a.restoreLecture(lecture, kept, kept != nil && slices.ContainsFunc(a.screen.shown.Source().Entries, isSaved))
+	list := a.restoreLecture(lecture, kept, false)
 	if list == nil {
 		a.screen.shown = nil
 		return nil
 	}
+	return a.returnToPosition(lecture, list)
+}
 
+// returnToPosition makes the scene at a lecture's position the current one, without a run to continue, and returns it.
+func (a *app) returnToPosition(lecture *playlist.Shown, list []tui.Scene) *tui.Scene {
 	index := findPosition(lecture.Position(), list)
 	a.screen.playlist, a.screen.scene = list, index
 	lecture.MoveTo(playlist.Position{Index: index, Name: list[index].Name})
@@ -169,7 +172,8 @@ func (a *app) loadKeptSource(lecture *playlist.Shown, recording string) (s *scri
 }
 
 // restoreSource returns the script that r was recorded from, if its lecture or the remembered file or playlist still
-// has it. It reopens a playlist at that entry. lecture is the one in which r was made, or nil.
+// has it. It reopens a playlist at that entry. lecture is the one in which r was made, or nil. If r's entry has
+// been deleted, or now has another script or other settings, the lecture is reopened at that place, and the result is nil.
 func (a *app) restoreSource(r *userdata.Recording, lecture *playlist.Shown) *script.Script {
 	file, name, list := a.loadKeptSource(lecture, r.Path)
 	sources := userdata.ReadSources()
@@ -178,15 +182,17 @@ func (a *app) restoreSource(r *userdata.Recording, lecture *playlist.Shown) *scr
 		file = nil
 	}
 
-	index := -1
+	index := findSceneOf(r, list, sources) // plain mode and earlier releases keep no account
 	if lecture != nil {
-		list = a.restoreLecture(lecture, list, findSceneOf(r, list, sources) >= 0)
+		list = a.restoreLecture(lecture, list, index >= 0)
 		index = lecture.IndexOf(r.Path)
 	}
-	if index < 0 { // r is from plain mode or an earlier release, or its entry has been edited
-		index = findSceneOf(r, list, sources)
-	}
-	if index < 0 || list == nil {
+
+	switch {
+	case lecture != nil && list != nil && index < 0:
+		a.returnToPosition(lecture, list)
+		return nil
+	case list == nil || index < 0:
 		a.screen.shown = nil
 		return file
 	}
@@ -198,10 +204,13 @@ func (a *app) restoreSource(r *userdata.Recording, lecture *playlist.Shown) *scr
 
 // restoreLecture continues the account of a lecture, and returns its scenes, or nil. kept is the remembered playlist,
 // which may have edits from the break. If it shares no scene with the lecture, or is another playlist, the account
-// supplies the entries.
-func (a *app) restoreLecture(lecture *playlist.Shown, kept []tui.Scene, sharesScene bool) []tui.Scene {
+// supplies the entries. hasLastRun says that kept has the script of the run that is being resumed.
+func (a *app) restoreLecture(lecture *playlist.Shown, kept []tui.Scene, hasLastRun bool) []tui.Scene {
 	ofKept, saved := a.screen.shown, lecture.Source()
 	a.screen.shown = lecture
+
+	isSaved := func(entry string) bool { return slices.Contains(saved.Entries, entry) }
+	sharesScene := hasLastRun || (kept != nil && slices.ContainsFunc(ofKept.Source().Entries, isSaved))
 	if sharesScene && ofKept.Source().IsSameAs(saved) {
 		lecture.SetSource(ofKept.Source())
 		return kept

@@ -387,16 +387,22 @@ func (a *app) continueLast(name string, layoutGiven bool) error {
 			return err
 		}
 		a.nameLastRecording(r)
-		a.screen.at = tui.AtEnd
 		lecture := playlist.FindShown(r.Path)
-		a.screen.source = a.findSource(s, a.restoreSource(&r, lecture), r.Name)
-		_, warnings, _ := recfile.Resolve(s, a.screen.source) // the source has the script of an old what-if
-		a.warnOfIgnoredLines(warnings)
 		if layout := userdata.KeptLayout(r.Path); !layoutGiven && slices.Contains(tui.Layouts, layout) {
 			a.screen.layout = layout
 		} else if !layoutGiven && lecture != nil {
 			a.screen.layout = "presenter" // only the last run's layout is kept
 		}
+
+		file := a.restoreSource(&r, lecture)
+		if list := a.screen.playlist; list != nil && file == nil {
+			a.warnf("the entry where you stopped has changed, so your last run no longer fits it; that run stays in the hand-out")
+			return a.presentScript(list[a.screen.scene].Script, list[a.screen.scene].Name)
+		}
+
+		a.screen.at, a.screen.source = tui.AtEnd, a.findSource(s, file, r.Name)
+		_, warnings, _ := recfile.Resolve(s, a.screen.source) // the source has the script of an old what-if
+		a.warnOfIgnoredLines(warnings)
 		return a.presentScript(s, r.Name)
 	}
 	return fmt.Errorf("no recording can be read. The latest: %w", hangUp)

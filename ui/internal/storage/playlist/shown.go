@@ -2,6 +2,7 @@ package playlist
 
 import (
 	"cmp"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -78,9 +79,9 @@ func (s *Shown) Source() Source {
 }
 
 // SetSource replaces the playlist, which the lecturer may have edited during a break. A scene that was shown stays in the
-// hand-out even if its entry is gone, but a slide that was reworded has only its new text.
+// hand-out even if its entry is gone, but one whose entry was only reworded has the new text.
 func (s *Shown) SetSource(source Source) {
-	s.rewordSlides(source.Entries)
+	s.rewordEntries(source.Entries)
 
 	scenes := make([]*shownScene, len(source.Entries))
 	isNew := map[*shownScene]bool{}
@@ -107,27 +108,64 @@ func (s *Shown) SetSource(source Source) {
 	s.isChanged = true
 }
 
-// rewordSlides gives each slide that the entries lack the text of the new slide that has replaced it. That is the one with the
-// same title or, if the playlist is as long as before, the one at the same index.
-func (s *Shown) rewordSlides(entries []string) {
+// rewordEntries gives each scene that the entries lack the text of the new entry that has replaced it. That is one of the same
+// scene or, for a slide in a playlist that is as long as before, the slide at the same index.
+func (s *Shown) rewordEntries(entries []string) {
 	scenes := s.listScenes()
-	isNewSlide := func(entry string) bool {
-		return slideTitle(entry) != "" && !slices.ContainsFunc(s.state.Scenes, func(scene *shownScene) bool { return scene.Entry == entry })
+	isNew := func(entry string) bool {
+		return !slices.ContainsFunc(s.state.Scenes, func(scene *shownScene) bool { return scene.Entry == entry })
 	}
-	isLostSlide := func(entry string) bool { return slideTitle(entry) != "" && !slices.Contains(entries, entry) }
+	isLost := func(entry string) bool { return !slices.Contains(entries, entry) }
 
 	for _, scene := range scenes {
-		i := slices.IndexFunc(entries, func(entry string) bool { return slideTitle(entry) == slideTitle(scene.Entry) && isNewSlide(entry) })
-		if i >= 0 && isLostSlide(scene.Entry) {
+		if !isLost(scene.Entry) {
+			continue
+		}
+		if i := slices.IndexFunc(entries, func(entry string) bool { return isSameScene(scene.Entry, entry) && isNew(entry) }); i >= 0 {
 			scene.Entry = entries[i]
 		}
 	}
+
+	if len(entries) != len(scenes) {
+		return
+	}
 	for i, scene := range scenes {
-		if len(entries) == len(scenes) && isLostSlide(scene.Entry) && isNewSlide(entries[i]) {
+		areSlides := slideTitle(scene.Entry) != "" && slideTitle(entries[i]) != ""
+		if areSlides && isLost(scene.Entry) && isNew(entries[i]) {
 			scene.Entry = entries[i]
 		}
 	}
 }
+
+// isSameScene reports whether two entries are slides with one title, or runs of one script with the same settings. A file
+// may have moved to another folder.
+func isSameScene(old, entry string) bool {
+	if slideTitle(old) != "" || slideTitle(entry) != "" {
+		return slideTitle(old) == slideTitle(entry)
+	}
+
+	oldName, oldSettings := splitRunEntry(old)
+	name, settings := splitRunEntry(entry)
+	switch {
+	case oldSettings != settings:
+		return false
+	case !filepath.IsAbs(oldName) || !filepath.IsAbs(name): // a built-in scenario or a link
+		return oldName == name
+	}
+
+	_, err := os.Stat(oldName)
+	hasMoved := err != nil && filepath.Base(oldName) == filepath.Base(name)
+	return hasMoved || userdata.IsSameFile(oldName, name)
+}
+
+// splitRunEntry returns the script that an entry names, without the point at which it opens, and the value of its --with.
+func splitRunEntry(entry string) (name, settings string) {
+	name, settings, _ = strings.Cut(besideOption.ReplaceAllString(entry, ""), " --with ")
+	return openingPoint.ReplaceAllString(name, ""), settings
+}
+
+// openingPoint matches the step or the mark after the name of a script.
+var openingPoint = regexp.MustCompile(`@[^@./\\]*$`)
 
 // slideTitle returns the title of the slide in an entry, or "" if the entry is a run.
 func slideTitle(entry string) string {
@@ -194,6 +232,20 @@ func (s *Shown) IndexOf(recording string) int {
 	return slices.IndexFunc(s.listScenes(), func(scene *shownScene) bool {
 		return slices.Contains(scene.Recordings, filepath.Base(recording))
 	})
+}
+
+// EntryOf returns the entry of the scene that has an automatic recording, even if the playlist no longer has it, or "".
+// s may be nil.
+func (s *Shown) EntryOf(recording string) string {
+	if s == nil {
+		return ""
+	}
+	for _, scene := range s.state.Scenes {
+		if slices.Contains(scene.Recordings, filepath.Base(recording)) {
+			return scene.Entry
+		}
+	}
+	return ""
 }
 
 // Position returns what the lecture last had on the screen.

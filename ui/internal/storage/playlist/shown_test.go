@@ -1,6 +1,7 @@
 package playlist
 
 import (
+	"path/filepath"
 	"slices"
 	"testing"
 )
@@ -40,6 +41,28 @@ func TestHandOutHasARewordedSlideOnce(t *testing.T) {
 
 		if got := s.listHandOut().Entries; !slices.Equal(got, c.want) {
 			t.Errorf("%s: got the hand-out %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestEditedEntryKeepsItsRecordingIfItIsTheSameScene(t *testing.T) {
+	gone, moved := filepath.Join(t.TempDir(), "a.synod"), filepath.Join(t.TempDir(), "a.synod")
+	for _, c := range []struct {
+		old, edited string
+		want        int
+	}{
+		{"a", "a@2 --beside b", 0},
+		{"a@1 --with n=5", "a --with n=5", 0},
+		{gone, moved + "@2", 0},
+		{"a", "a --with n=5", -1},
+		{"a", "b", -1},
+		{"a", moved, -1},
+	} {
+		s := NewShown(Source{Entries: []string{c.old}})
+		s.Add(0, "1-a.synod", true)
+		s.SetSource(Source{Entries: []string{c.edited}})
+		if got := s.IndexOf("1-a.synod"); got != c.want || len(s.listHandOut().Entries) != 1 {
+			t.Errorf("%q to %q: got the index %d and the hand-out %q, want %d and one entry", c.old, c.edited, got, s.listHandOut().Entries, c.want)
 		}
 	}
 }

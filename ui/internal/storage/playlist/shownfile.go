@@ -162,6 +162,11 @@ func IsHandOut(path string, text []byte) bool {
 // readShown returns the lecture in a file, or nil if the file has no valid state.
 func readShown(path string) *Shown {
 	text, _ := os.ReadFile(path) // an unreadable file has none
+	return ParseShown(path, text)
+}
+
+// ParseShown returns the lecture whose file has a path and a text, or nil if that has no valid state.
+func ParseShown(path string, text []byte) *Shown {
 	_, state, _ := bytes.Cut(text, []byte(stateMark))
 
 	s := &Shown{path: path}
