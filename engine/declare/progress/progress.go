@@ -95,6 +95,8 @@ type Report struct {
 	IsPerKey bool
 	// ServedKey is the key that Capacity is about, if IsPerKey is set and all keys in use have their quorums.
 	ServedKey string
+	// Levels are the consistency levels that Capacity assumes, such as "writes at ONE", or "" for the defaults.
+	Levels string
 	// KeysWithoutQuorum are those keys in use that can be neither read nor written, if IsPerKey is set.
 	KeysWithoutQuorum []string
 	// Decided is a sentence about what no fault can take back, such as a chosen value. It may be empty.

@@ -13,12 +13,24 @@ type Write struct {
 	AfterHeal string // a sentence on what will become of those two values; set with Split
 	Position  int    // its index in the log, or 0
 
-	Copies        int  // how many nodes have the value; may be 0 if that is unknown
-	Wanted        int  // how many should; 0 if that is unknown, or if further copies are on their way
-	Deliveries    int  // how often a queue has handed the value out, if that is more often than it was written; else 0
-	IsRepeated    bool // a log has the value more than once
-	IsOverwritten bool // a later timestamp has displaced it on every replica that it has reached
+	Copies     int  // how many nodes have the value; may be 0 if that is unknown
+	Wanted     int  // how many should; 0 if that is unknown, or if further copies are on their way
+	Deliveries int  // how often a queue has handed the value out, if that is more often than it was written; else 0
+	IsRepeated bool // a log has the value more than once
+
+	Overwriter Overwriter // the write that has displaced it on every replica that it has reached
 }
+
+// Overwriter classifies a write that has displaced another by its timestamp.
+type Overwriter uint8
+
+// The overwriters. If the replicas hold different ones, the greatest stands for all.
+const (
+	NotOverwritten  Overwriter = iota
+	TiedWrite                  // it had ended before the other began, and has won a tie of their timestamps
+	EarlierWrite               // it had ended before the other began, but has the higher timestamp
+	ConcurrentWrite            // it had not ended when the other began
+)
 
 // WriteStatus classifies a Write.
 type WriteStatus uint8

@@ -8,6 +8,8 @@
 //	Retried          step 33  c1's append(rice) got no result, but succeeded when retried
 //	Takeover         step 40  CS2 took over
 //
+// A request that only its own client's crash has ended is the last of the results.
+//
 // A headline leads with the first result. Without one, it leads with the success, if a request has shown that. It leaves the
 // details to the text below it ([Summary.Shorten]).
 //

@@ -26,10 +26,9 @@ func (s *summarizer) readHandover(f Finding) {
 			continue
 		}
 
-		// The holder's last request is the same as this one, and has succeeded before the crash.
-		last := findLastOp(crash.State(), holder)
+		// The holder had got the same lock, and has made no request since its crash.
 		call.From = holder
-		if last == nil || last.Outcome != engine.OK || !IsSameCall(CallOf(last), call) || last.ID != findLastOp(f.At.State(), holder).ID {
+		if !hasKeptLock(crash.State(), call) || findLastOp(crash.State(), holder).ID != findLastOp(f.At.State(), holder).ID {
 			continue
 		}
 
@@ -39,6 +38,20 @@ func (s *summarizer) readHandover(f Finding) {
 			s.add(f)
 		}
 	}
+}
+
+// hasKeptLock reports whether a client's latest call for a lock has succeeded, and the client has since only worked under
+// that lock. Such a request has a key, which the one that gives a lock up has not.
+func hasKeptLock(w *engine.World, lock engine.Choice) bool {
+	for op := range w.History().Recent() {
+		if op.Client != lock.From {
+			continue
+		}
+		if call, _ := CallOf(op).SplitVia(); call.Kind == lock.Kind || call.Key == "" {
+			return op.Outcome == engine.OK && IsSameCall(call, lock)
+		}
+	}
+	return false
 }
 
 // findLastOp returns the latest operation of a client in w, or nil.

@@ -3,6 +3,7 @@ package recap
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"synod/engine"
 	"synod/engine/declare"
@@ -29,7 +30,19 @@ func (s Summary) ExplainTolerance() string {
 	if w := s.End.State(); hasOutage(w) && sparesServers(w) { // the quorum was never in question
 		return s.describeRemainingQuorum()
 	}
-	return cmp.Or(DescribeCapacity(s.End.State()), s.describeRemainingQuorum(), s.describeSteadyLeader())
+	return cmp.Or(qualifyCapacity(s.End.State()), s.describeRemainingQuorum(), s.describeSteadyLeader())
+}
+
+// qualifyCapacity is DescribeCapacity as one sentence, if that holds only at the consistency levels of the latest requests.
+// The protocol names those in a further sentence, which a summary may leave out.
+func qualifyCapacity(w *engine.World) string {
+	capacity, levels := DescribeCapacity(w), outlook.Of(w).Levels
+	if capacity == "" || levels == "" {
+		return capacity
+	}
+
+	first, _ := prose.CutSentence(capacity)
+	return strings.TrimSuffix(first, ".") + ", assuming " + levels + "."
 }
 
 // sparesServers reports whether no link is cut in w, and only clients are down.

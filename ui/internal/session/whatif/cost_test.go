@@ -17,7 +17,7 @@ func TestCostlyFaultIsNotCalledHarmless(t *testing.T) {
 	}{
 		{"zookeeper", 1, "23s; crash c3; 40s", recap.Handover, []string{"Also, c1's lock(door) took 8 s longer.", "until c3's session expires"}},
 		{"zookeeper", 9023, "28s; crash c1; 11s; restart c1; 20s", recap.Duration, []string{"no answer, but c3's lock(door) took 6 s longer."}},
-		{"etcd", 3447, "14.1s; crash c2; 10.7s", recap.Failed, []string{"Also, c1's lock(door) took 15 s longer."}},
+		{"etcd", 3447, "14.1s; crash c2; 10.7s", recap.Handover, []string{"until c2's lease expires. c1's lock(door) took 15 s longer."}},
 		{"multi-paxos resend=open announce=false", 1, "23s; crash S1; 40s", recap.Takeover, []string{"no answer, but S2 took over. Also, c1's get(x) took 10 s longer."}},
 		{"kafka", 1, "23s; crash R1; 40s", recap.Retried, []string{"Also, R2 took over, and", "is on only 2 of its 3 replicas."}},
 		{"raft", 1, "23s; crash S1; 40s", noFinding, []string{"Your crash changed no answer."}}, // a follower

@@ -45,6 +45,7 @@ func (p *runPair) listWorded() []recap.Statement {
 	isAboutValue := first.Kind == recap.OtherChoice || first.Kind == recap.OtherEnd
 	var isWorded bool
 	switch {
+	case first.Kind == recap.Handover && second.IsInterrupted: // the ledger has what the holder was doing
 	case first.Kind == recap.Blocked: // a write that has taken effect all the same is a surprise of its own
 		isWorded = second.Kind == recap.Failed && second.Write.Status == progress.Kept && len(p.caused[1].Findings) == 1
 	case first.Kind <= recap.StaleRead, slices.Contains([]recap.Kind{recap.Split, recap.Stalled, recap.Deposed, recap.Outage}, first.Kind):

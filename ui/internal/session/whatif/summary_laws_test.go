@@ -102,14 +102,15 @@ func (a *audit) checkHeadline(headline string, lead recap.Statement, findings []
 	first, _ := prose.CutSentence(strings.ToLower(headline))
 	before, _, isStated := strings.Cut(first, strings.ToLower(lead.Clause))
 	isEarlier := func(st recap.Statement) bool { return strings.Contains(before, strings.ToLower(st.Clause)) }
-	isSorted := slices.IsSortedFunc(findings, func(f, g recap.Finding) int { return cmp.Compare(f.Kind, g.Kind) })
+	isSorted := slices.IsSortedFunc(findings, recap.CompareFindings)
 	statements := a.DescribeFindings(findings)
 	if !isStated || !isSorted || slices.ContainsFunc(statements, isEarlier) {
 		a.broken[isOrdered] = fmt.Sprintf("%q does not begin with %q", headline, lead.Clause)
 	}
 
+	worstOf := func(st recap.Statement) recap.Finding { return slices.MinFunc(st.Findings, recap.CompareFindings) }
 	for _, st := range statements {
-		if st.Kind().IsResult() && st.Kind() < lead.Kind() && !a.mayNeedNoFault(st) {
+		if st.Kind().IsResult() && recap.CompareFindings(worstOf(st), worstOf(lead)) < 0 && !a.mayNeedNoFault(st) {
 			a.broken[isOrdered] = fmt.Sprintf("%q does not begin with %q", headline, st.Clause)
 		}
 	}
@@ -195,7 +196,7 @@ func (a *audit) confirmsRequest(f recap.Finding) bool {
 
 	switch f.Kind {
 	case recap.Failed:
-		return endsAt(last, f.At) && !isSuccess(last) && !succeedsIn(a.w, first)
+		return endsAt(last, f.At) && !isSuccess(last) && !succeedsIn(a.w, first) && !(f.IsInterrupted && f.At.State().Up(last.Client))
 	case recap.Waiting:
 		return last.Outcome == engine.Pending
 	case recap.Retried:

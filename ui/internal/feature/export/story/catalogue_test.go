@@ -33,6 +33,7 @@ type experiment struct {
 	value        string // that the point is about; may be empty
 	reason       string // the ID of a rule that explains the point, and that both summaries quote; may be empty
 	says         string // words without which the closing would miss the point, and that it has only once; may be empty
+	bothSay      string // the same for both summaries
 }
 
 var catalogue = []experiment{
@@ -277,6 +278,32 @@ var catalogue = []experiment{
 		lines: "play 25; c1 publish job; play 10; crash S3; play 40; c2 consume; play 15; c2 ack; play 10",
 		first: recap.Success, says: "job was delivered to c2",
 	},
+	{
+		name: "a fast clock lets a write beat a later one", config: "cassandra", seed: 324,
+		lines: "clock dev1 +600; c1 put cart milk via dev1; play 10; c2 put cart eggs via dev3; play 10; c2 get cart via dev3; play 10",
+		first: recap.Violation, value: "ACK-DURABLE", says: "eggs lost to an earlier write with a higher timestamp",
+	},
+	{
+		name: "Cassandra fails at QUORUM, and succeeds at ONE", config: "cassandra", seed: 325,
+		lines: "crash dev3; crash dev5; c1 put cart milk via dev1; play 15; c1 put cart eggs via dev1 at ONE; play 10; " +
+			"c2 get cart via dev1 at ONE; play 10",
+		first: recap.Failed, value: "milk", says: "via A, B or D, assuming writes at ONE and reads at ONE.",
+	},
+	{
+		name: "the holder of an etcd lock crashes during a put", config: "etcd", seed: 328,
+		lines: "clients on; play 13; crash c1; play 50",
+		first: recap.Handover, value: "c1", bothSay: "c1's lease expires",
+	},
+	{
+		name: "Kafka's leader crashes during an append", config: "kafka", seed: 327,
+		lines: "clients on; play 12; crash R1; play 40",
+		first: recap.Retried, bothSay: "R2 has every committed entry",
+	},
+	{
+		name: "a proposer adopts the value of one that has crashed", config: "paxos", seed: 1,
+		lines: "P1 propose pear; step 7; drop P1>A2 accept; drop P1>A3 accept; crash P1; play 2; crash A3; P2 propose fig; play 15",
+		first: recap.Failed, value: "pear", bothSay: "P2 adopted it",
+	},
 }
 
 // perform returns a session in which the user has done the experiment.
@@ -333,6 +360,12 @@ func TestFirstPointLeads(t *testing.T) {
 			if whole := joinSentences(closing.Headline, closing.Text()); x.says != "" && strings.Count(whole, x.says) != 1 {
 				t.Errorf("got the closing %q, want %q in it once", whole, x.says)
 			}
+			for _, text := range []string{comparison.Reason, closing.Text()} {
+				if x.bothSay != "" && strings.Count(text, x.bothSay) != 1 {
+					t.Errorf("got %q, want %q in it once", text, x.bothSay)
+				}
+			}
+			t.Logf("B: %s %s\nclosing: %s %s", comparison.Headline, comparison.Reason, closing.Headline, closing.Text())
 			if testenv.Pick(false, true) {
 				newOracle(replay, closing).check(t)
 			}
@@ -366,6 +399,21 @@ func (x experiment) expectReason(t *testing.T, run *session.Session, summaries .
 	for _, text := range summaries {
 		if i < 0 || !strings.Contains(text, fmt.Sprintf("(step %d)", steps[i].Step)) {
 			t.Errorf("got %q, want it to quote the step that applies the rule %s", text, x.reason)
+		}
+	}
+}
+
+func TestOracleRejectsAWrongOverwriterAndAnUnnamedLevel(t *testing.T) {
+	for name, falsehood := range map[string]string{
+		"a fast clock lets a write beat a later one":                "eggs was acknowledged, but a concurrent write overwrote it.",
+		"both sides of a partition write, and the last writer wins": "milk lost to an earlier write with a higher timestamp.",
+		"Cassandra fails at QUORUM, and succeeds at ONE":            "New requests for cart can reach a quorum via A, B or D.",
+	} {
+		s := catalogue[slices.IndexFunc(catalogue, func(x experiment) bool { return x.name == name })].perform(t)
+		o := newOracle(s, conclude(s, 0, s.Timeline.Cursor(), nil))
+		o.check(t)
+		if o.isTrue(falsehood) {
+			t.Errorf("%s: the oracle accepts %q", name, falsehood)
 		}
 	}
 }

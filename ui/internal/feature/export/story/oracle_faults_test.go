@@ -22,10 +22,10 @@ import (
 // This file is the oracle's part for what a closing says about faults. It replays the run with fewer of them, without
 // package whatif's replays.
 
-// isFault reports whether the step to p crashes a host, cuts links, or loses a message that could have arrived.
+// isFault reports whether the step to p crashes a host, cuts links, moves a clock, or loses a message that could have arrived.
 func (o *oracle) isFault(p *timeline.Point) bool {
 	switch c, w := p.Choice, p.Parent.State(); c.Verb {
-	case engine.CrashHost, engine.PartitionHosts, engine.CutLink:
+	case engine.CrashHost, engine.PartitionHosts, engine.CutLink, engine.AdvanceClock:
 		return true
 	case engine.Assume:
 		return c.Key == engine.Wiped
@@ -42,6 +42,8 @@ func (o *oracle) tellFault(p *timeline.Point) string {
 	switch c.Verb {
 	case engine.DropMsg:
 		return "drop"
+	case engine.AdvanceClock:
+		return o.name(c.From) + "'s clock jumped"
 	case engine.Assume:
 		return "the loss of " + o.name(c.From) + "'s disk was assumed"
 	case engine.CutLink:

@@ -366,6 +366,10 @@ func choiceClaims() []claim {
 				return open != nil && open.Args[0] == m[3] && slices.ContainsFunc(p.Explain().Facts, adopts)
 			})
 		}},
+		{`A promise reported a vote for (\w+), so (\w+) adopted it in (\d+\.\w+)\.`, func(o *oracle, m []string) bool {
+			adopters, _ := listFacts(o.w, "bound", func(f engine.Fact) bool { return f.Key == m[3] && f.Value == m[1] })
+			return slices.Contains(adopters, m[2])
+		}},
 		{`(\w+)'s promises came from (.+), so it was free to propose (\w+)\.`, func(o *oracle, m []string) bool {
 			return slices.ContainsFunc(o.end.Line()[1:], func(p *timeline.Point) bool {
 				isFree := slices.ContainsFunc(p.Explain().Facts, func(f engine.Fact) bool { return f.Kind == "free" && string(f.Node) == m[1] })
@@ -450,7 +454,7 @@ func requestClaims() []claim {
 		{`(\w+) sent (\w+) again\.`, func(o *oracle, m []string) bool {
 			return len(slices.DeleteFunc(o.listValues(), func(value string) bool { return value != m[2] })) > 1
 		}},
-		{`(.+) (?:was|were) acknowledged, but (?:is lost|are lost|a concurrent write overwrote it)\.`, func(o *oracle, m []string) bool {
+		{`(.+) (?:was|were) acknowledged, but (?:is|are) lost\.`, func(o *oracle, m []string) bool {
 			value := splitList(m[1])[0]
 			isWrite := func(op *engine.Op) bool { return findWrittenValue(op) == value }
 			return o.countHolders(value) == 0 && slices.ContainsFunc(o.listOps("", engine.OK), isWrite)
@@ -659,7 +663,7 @@ var (
 )
 
 func init() { // some claims refer to isTrue, which refers to claims
-	claims = slices.Concat(baselineClaims(), courseClaims(), choiceClaims(), requestClaims(), failureClaims(), clusterClaims())
+	claims = slices.Concat(baselineClaims(), courseClaims(), storeClaims(), choiceClaims(), requestClaims(), failureClaims(), clusterClaims())
 	for _, c := range claims {
 		patterns = append(patterns, regexp.MustCompile("^"+c.pattern+"$"))
 	}
@@ -671,6 +675,10 @@ func (o *oracle) isTrue(sentence string) bool {
 		if m := patterns[i].FindStringSubmatch(sentence); m != nil {
 			return c.holds(o, m)
 		}
+	}
+
+	if capacity, levels, isQualified := strings.Cut(sentence, ", assuming "); isQualified {
+		return isCapacityOf(o.w, capacity+".") && isCapacityOf(o.w, "This assumes "+levels)
 	}
 
 	isQuoted := func(text string) bool { return strings.Contains(narrate.Clean(text), sentence) }
