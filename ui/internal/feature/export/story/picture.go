@@ -62,6 +62,9 @@ func (e *ending) drawHistory() *history.Picture {
 
 	key := keyOf(shown[0])
 	shown = slices.DeleteFunc(slices.Clone(shown), func(op *engine.Op) bool { return keyOf(op) != key })
+	if e.summary.Requests.Find(shown[0].ID).HasRecovered() { // the headline names it, and others would crowd its retry out
+		shown = shown[:1]
+	}
 	last := shown[len(shown)-1]
 	sequel := e.findReadAfter(last)
 	if request := e.summary.Requests.Find(last.ID); request.HasRecovered() {
