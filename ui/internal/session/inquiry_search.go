@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"synod/engine"
@@ -34,8 +33,7 @@ type Search struct {
 	model      *modelcheck.Case // the question and its bounds, for the follow-up search
 	ctx        context.Context
 	cancel     context.CancelFunc
-	progress   atomic.Pointer[explore.Progress]
-	interim    atomic.Pointer[interimResult]
+	report     searchReport
 	answer     *modelcheck.Answer // nil while the search runs
 	run        []engine.Choice    // the run that was found, if any
 
@@ -109,7 +107,7 @@ func (in *Inquiry) StartSafetyQuery() (search func() SearchResult, err error) {
 	sys := check.askedAt.World.System()
 	if sentence, property := searchplan.DescribeOmission(sys); sentence != "" && check.mayAddCalls {
 		check.query.omission = fmt.Sprintf(msgOmitted, sentence, sys.Labels(), property)
-		check.query.interim.Store(&interimResult{text: check.query.omission + " " + fmt.Sprintf(msgSearchingWhere, "the others")})
+		check.query.report.setInterim(&interimResult{text: check.query.omission + " " + fmt.Sprintf(msgSearchingWhere, "the others")})
 	}
 
 	switch aboutRule, err := newRuleSearch(in.session, check); {
@@ -386,7 +384,7 @@ func (in *Inquiry) prepareSearch(query *Search, find searchFunc) func() SearchRe
 func (in *Inquiry) optionsWithCallbacks(query *Search) explore.Options {
 	options := query.model.Options
 	options.Rest = in.Yield // lets the search yield the CPU
-	options.Progress = func(p explore.Progress) { query.progress.Store(&p) }
+	options.Progress = query.report.setProgress
 	options.Early = func(e explore.Early) { query.storeInterim(query.from.World, e) }
 	return options
 }
@@ -424,7 +422,7 @@ func (s *Search) storeInterim(from *engine.World, e explore.Early) {
 	if run, err := modelcheck.Run(from, e.Report.Trace); err == nil && e.Found() {
 		now.run = run
 	}
-	s.interim.Store(now)
+	s.report.setInterim(now)
 }
 
 // IsPending reports whether q is the current query and still unanswered.
@@ -643,8 +641,8 @@ func (s *Search) describeStatus() (status string, hasRun bool) {
 		return s.answer.Short, len(s.run) > 0 || hasRunUnderOtherConfig
 	}
 
-	progress := s.progress.Load()
-	if interim := s.interim.Load(); interim != nil {
+	progress, interim := s.report.read()
+	if interim != nil {
 		status = interim.text
 		hasRun = len(interim.run) > 0
 		if progress != nil && !hasRun {
@@ -695,7 +693,7 @@ func (in *Inquiry) popFoundRun() []engine.Choice {
 	query.run = nil
 
 	isStillSearching := query.answer == nil
-	if interim := query.interim.Load(); isStillSearching && interim != nil {
+	if _, interim := query.report.read(); isStillSearching && interim != nil {
 		in.CancelSearch()
 		return interim.run
 	}

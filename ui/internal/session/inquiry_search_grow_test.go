@@ -163,7 +163,7 @@ func BenchmarkFirstQuestion(b *testing.B) {
 // timeFirstQuestion returns how long w takes to show a result.
 func (c cluster) timeFirstQuestion() time.Duration {
 	c.Inquiry.Yield = func() {
-		if c.Inquiry.Query.interim.Load() != nil {
+		if _, interim := c.Inquiry.Query.report.read(); interim != nil {
 			c.Inquiry.Query.cancel()
 		}
 	}

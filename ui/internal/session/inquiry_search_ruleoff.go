@@ -90,7 +90,7 @@ func (r *ruleSearch) newStart(s *Session, check safetyCheck, at *timeline.Point,
 	model.Options.Early = nil // a run is offered only once it is known to be the rule's fault
 
 	search := func(ctx context.Context, invariant *engine.Property, budget int) (*modelcheck.Case, error) {
-		query.interim.Store(&interimResult{text: fmt.Sprintf(msgSearchingWhere, where)})
+		query.report.setInterim(&interimResult{text: fmt.Sprintf(msgSearchingWhere, where)})
 		model.Options.Budget = budget
 		if check.mayAddCalls {
 			model.About.Property = invariant

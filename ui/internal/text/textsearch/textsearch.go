@@ -66,16 +66,21 @@ func mapToFirstWord(groups ...string) map[string]string {
 
 // stemCache maps each word that has been seen to its stem. The menu indexes its commands again at every key, and
 // stemming would take most of that time.
-var stemCache sync.Map
+var stemCache = struct {
+	sync.Mutex
+	roots map[string]string
+}{roots: map[string]string{}}
 
 // stem returns what all forms of a word have in common, which need not be a word itself.
 func stem(word string) string {
-	if root, ok := stemCache.Load(word); ok {
-		return root.(string)
-	}
+	stemCache.Lock()
+	defer stemCache.Unlock()
 
-	root := english.Stem(cmp.Or(irregularForms[word], word), true)
-	stemCache.Store(word, root)
+	root, isKnown := stemCache.roots[word]
+	if !isKnown {
+		root = english.Stem(cmp.Or(irregularForms[word], word), true)
+		stemCache.roots[word] = root
+	}
 	return root
 }
 
