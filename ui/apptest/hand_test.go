@@ -161,7 +161,16 @@ func TestLeftArrowTakesBackOneDelivery(t *testing.T) {
 	})
 }
 
-func TestOnlyTheOwnersLabelsAreFilledAndNoneCoversACard(t *testing.T) {
+func TestRivalsMessagesInFlightDoNotLookArrived(t *testing.T) {
+	for layout, fill := range map[string]string{"network": "tinted", "presenter": "solid"} {
+		withCluster(t, "paxos", Options{Layout: layout, Play: &tui.Simulation{Seed: 1}}, func(p *program) {
+			p.resize(80, 24).press("space", "n", "1", "enter", "n", "2", "enter", "0", "1")
+			p.expectEmphasis(map[string]string{"Prepare 1.P2 ▶": fill, "Prepare 1.P1 ▸": "plain"})
+		})
+	}
+}
+
+func TestOnlyTheOwnersLabelsStandOutAndNoneCoversACard(t *testing.T) {
 	const keys = "n 1 enter 1 2 3 1 2 3 1 n 2 enter 3 4 5 3 4 5 0 2 3"
 	for _, layout := range []string{"network", "presenter"} {
 		withCluster(t, "paxos acceptors=5 proposers=3", Options{Layout: layout, Play: &tui.Simulation{Seed: 1}}, func(p *program) {
@@ -169,7 +178,7 @@ func TestOnlyTheOwnersLabelsAreFilledAndNoneCoversACard(t *testing.T) {
 			for key := range strings.FieldsSeq(keys) {
 				p.press(key)
 				if key != "n" {
-					p.expectCalmLabels()
+					p.expectCalmLabels(layout == "presenter")
 				}
 			}
 			if got := p.readNumbers()["9"]; got.To != "L1" {
@@ -179,8 +188,9 @@ func TestOnlyTheOwnersLabelsAreFilledAndNoneCoversACard(t *testing.T) {
 	}
 }
 
-// expectCalmLabels checks that no label is within a card, and that only the messages of the turn's owner are filled.
-func (p *program) expectCalmLabels() {
+// expectCalmLabels checks that no label is within a card, and that only the messages of the turn's owner are solid.
+// A projector has no fainter fill for the others.
+func (p *program) expectCalmLabels(isProjected bool) {
 	p.t.Helper()
 	c, hand := p.m.Canvas(), intervene.HandAtCursor(p.m.app.CurrentRun())
 	for i := range p.width() * p.height() {
@@ -190,8 +200,10 @@ func (p *program) expectCalmLabels() {
 			continue
 		}
 
-		if _, style := c.Cell(x, y); style.IsReverse() && !slices.Contains(hand.Owned, target.Choice) {
-			p.t.Fatalf("%s is filled in %s's turn:\n%s", target.Choice.Line(), hand.Owner, p.screenText())
+		_, style := c.Cell(x, y)
+		isSolid := style.IsReverse() && !style.IsShaded()
+		if isSolid && !isProjected && !slices.Contains(hand.Owned, target.Choice) {
+			p.t.Fatalf("%s is solid in %s's turn:\n%s", target.Choice.Line(), hand.Owner, p.screenText())
 		}
 		for _, host := range p.world().System().Hosts() {
 			if c.Bounds(network.Target{Host: host}).Contains(x, y) {
