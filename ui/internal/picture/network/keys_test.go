@@ -18,11 +18,11 @@ func TestTableAndRingShowTheKeyOfTheLastStep(t *testing.T) {
 	}
 	r := play(t, fiveNodeStore, steps...)
 	screen := paint(r.net.Layout(r.view(), 80, 17), false).String()
-	wantText(t, screen, "── lunch", "◆ lunch", "dinner on C D E", "dinner replies")
+	wantText(t, screen, "── lunch", "◆ lunch", "1 more key: dinner", "dinner replies")
 
 	r = play(t, fiveNodeStore, append(steps, "deliver dev3>dev4 getreply")...)
 	screen = paint(r.net.Layout(r.view(), 80, 17), false).String()
-	wantText(t, screen, "── dinner", "◆ dinner", "lunch on B C D", "lunch acks")
+	wantText(t, screen, "── dinner", "◆ dinner", "lunch belongs on B C D", "lunch acks")
 }
 
 func TestMessagesOfAnotherKeyNameIt(t *testing.T) {

@@ -157,14 +157,14 @@ func TestOmittedKeysAreNamedBesideTheCardsIfThereIsRoom(t *testing.T) {
 	for height := 17; height <= 28; height++ {
 		pic := network.New(r.points[0].World).Layout(r.view(), 120, height)
 		screen := paint(pic, false).String()
-		if !strings.Contains(screen, "lunch: ") && !strings.Contains(screen, "lunch on dev2 dev3 dev4") {
+		if !strings.Contains(screen, "lunch: ") && !strings.Contains(screen, "lunch belongs on dev2 dev3 dev4") {
 			t.Errorf("got\n%s\nwant the versions of lunch, or its replicas", screen)
 		}
 
 		hasFreeLine := cardOf(pic, "c2").Y < cardOf(pic, "dev1").Y-1
 		for _, card := range pic.Cards {
 			if hasFreeLine && hasReplicaCards(pic) && strings.HasPrefix(string(card.Host), "dev") {
-				wantNoText(t, linesOf(pic, card.Host), "lunch on", "more key", "omit")
+				wantNoText(t, linesOf(pic, card.Host), "belongs on", "more key", "omit")
 			}
 		}
 	}
