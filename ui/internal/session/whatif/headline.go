@@ -18,7 +18,7 @@ import (
 type headline struct {
 	sentences []string
 	lead      recap.Statement
-	omitted   string // the details that it leaves to the reason; may be empty
+	omitted   string // the fate of a value that it leaves to the reason; may be empty
 }
 
 // add appends a sentence that consists of some parts, and states st. The first statement is the lead.
@@ -75,8 +75,8 @@ func (p *runPair) wordHeadline(words wording) *headline {
 	}
 
 	if worded != nil {
-		brief, fate, others := p.with.Shorten(worded[0])
-		worded, h.omitted = append([]recap.Statement{brief}, worded[1:]...), recap.JoinSentences(fate, others)
+		brief, fate := p.with.Shorten(worded[0])
+		worded, h.omitted = append([]recap.Statement{brief}, worded[1:]...), fate
 	}
 
 	if worded != nil && worded[0].Kind() == recap.PastViolation && !hasAvoidedWorse {

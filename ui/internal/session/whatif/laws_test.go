@@ -192,7 +192,7 @@ func TestNewRequestToAFollowerFailsOnBothSides(t *testing.T) {
 	do(t, s, fmt.Sprintf("call c1 append tea via %s; 10s", follower))
 
 	c := s.Inquiry.CompareWithoutFaults()
-	if strings.Contains(c.Headline, "other request") || strings.Contains(c.Headline, "tea") {
+	if strings.Contains(c.Headline, " more ") || strings.Contains(c.Headline, "tea") {
 		t.Errorf("got %q, want the crash blamed only for fig", c.Headline)
 	}
 }

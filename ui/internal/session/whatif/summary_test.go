@@ -26,7 +26,7 @@ func TestSummaryOfAPartCountsOnlyWhatEndsThere(t *testing.T) {
 	do(t, s, "call c1 put m elm via A; 9s; crash A; call c2 get m via A; 20s")
 	line := s.Timeline.Cursor().Line()
 
-	const whole = "c1's put(k, oak) and 1 other request failed or got no result, but oak reached 1 of 3 replicas; the cluster was blocked for 20 s"
+	const whole = "c1's put(k, oak) and 1 more failed or got no result, but oak reached 1 of 3 replicas; the cluster was blocked for 20 s"
 	const part = "c2's get(m) failed"
 	if got := wordLine(line); got != whole {
 		t.Errorf("the whole run: got %q, want %q", got, whole)
@@ -36,6 +36,20 @@ func TestSummaryOfAPartCountsOnlyWhatEndsThere(t *testing.T) {
 	}
 	if got := recap.Summarize(line[:repaired+1], "").Succeeded; got != 0 {
 		t.Errorf("up to step %d: got %d successes, want none", repaired, got)
+	}
+}
+
+func TestHeadlineCountsTheFailedRequests(t *testing.T) {
+	s := play(t, "quorum", 1)
+	s.Sim.Clients = false
+	do(t, s, "crash A; call c1 get k via A; 20s; call c2 get m via A; 20s")
+
+	c := s.Inquiry.CompareWithoutFaults()
+	if want := "With your crash, c1's get(k) and 1 more failed."; c.Headline != want {
+		t.Errorf("got the headline %q, want %q", c.Headline, want)
+	}
+	if strings.Contains(c.Reason, "get(m)") {
+		t.Errorf("got the reason %q, want the other request left to the ledger", c.Reason)
 	}
 }
 

@@ -109,7 +109,7 @@ func TestClosingOfALogSaysWhatCameOfAFault(t *testing.T) {
 		{"zookeeper", "crash OLD; 30s", "p3 took over."},
 		{"kafka steady=false", "partition OLD; 25s; heal; 20s", "c1's append(plum) got no result. Cause: R1 was cut off for a while. R1 was cut off from c1 before it could answer."},
 		{"kafka steady=false", "partition OLD; 25s; heal; 20s", "plum has no copy."},
-		{"rabbitmq", "crash OLD; 30s", "c2's 2nd ack() and 1 other request got no result."},
+		{"rabbitmq", "crash OLD; 30s", "c2's 2nd ack() and 1 more got no result."},
 		{"hdfs", "crash OLD; 30s", "DN2 took over."},
 		{"gfs", "crash OLD; 30s", "CS2 took over."},
 		{"gfs steady=true", "crash OLD; 50s", "stored more than once. Cause: CS1 crashed."},
@@ -141,7 +141,7 @@ func TestClosingDoesNotMislead(t *testing.T) {
 		},
 		"all writes": {
 			"raft", 3, "10s; crash S5; 5s; restart S5; 6s; crash S1; 20s; crash S3; 3s; crash S2; 20s; restart S1; 25s",
-			"and committed it. c1's append(jam) got no result, but jam is committed.", "✓",
+			") and 1 more got no result", "✓",
 		},
 		"one reason for many failures": {
 			"quorum", 9, "10s; crash dev2; crash dev3; 60s; restart dev2; restart dev3; 20s",
@@ -409,7 +409,7 @@ func TestRequestIsCountedAndListedOnceWithItsRetries(t *testing.T) {
 	s := writtenFor(t, "quorum", "", "you crash dev3\n"+strings.Repeat(refused, 3)+"you call c1 get k via dev1\nuntil flight() == 0\n"+
 		"you call c2 put k oak via dev3\ndrop c2>dev3\nfire c2 timeout\n")
 	_, closing := animate(t, s)
-	expectText(t, closing, "c1's get(k) failed, but succeeded when retried. oak is on no replica. 1 request succeeded.", "other request")
+	expectText(t, closing, "c1's get(k) failed, but succeeded when retried. oak is on no replica. 1 request succeeded.", "and 1 more")
 
 	page, _ := tell(t, s, "0", Options{})
 	if list := formatLines(page); strings.Count(list, "fails") != 1 || !strings.Contains(list, "It succeeds when retried.") {

@@ -341,7 +341,7 @@ type claim struct {
 
 const (
 	request  = `(\w+'s (?:\d+\w\w )?[\w-]+\([^)]*\)(?: at \w+)?)`
-	requests = request + `(?: and (\d+) other requests?)?`
+	requests = request + `(?: and (\d+) more)?`
 	times    = `(once|twice|\d+)(?: times)?`
 )
 
@@ -747,7 +747,7 @@ func (o *oracle) check(t *testing.T) {
 		"a blocked request": c.Ink == canvas.Good && (hasBlockage(o.w) || !o.finishesOpenRequests()),
 		"a stuck request":   strings.Contains(c.Headline, "took over") && !o.finishesOpenRequests(),
 		"a blockage":        !isRed && hasBlockage(o.w) && !strings.Contains(c.Headline, "is blocked"),
-		"a failure":         !isFull && len(o.listFailures()) > 0 && !regexp.MustCompile(`(\)|requests?|at \w+) (failed|got no result|ha\w+ not succeeded|succeeded only)`).MatchString(whole),
+		"a failure":         !isFull && len(o.listFailures()) > 0 && !regexp.MustCompile(`(\)|\d more|requests?|at \w+) (failed|got no result|ha\w+ not succeeded|succeeded only)`).MatchString(whole),
 		"a lost entry":      hasClients(o.w.System()) && slices.ContainsFunc(o.listDiscardedValues(), isLost),
 		"a second holder":   violations == nil && o.hasSecondHolder() && !strings.Contains(c.Headline, "wrongly"),
 	} {

@@ -148,7 +148,7 @@ func TestLastCardHasTheVerdictOnTheUsersFaults(t *testing.T) {
 		want, remark string
 	}{
 		"no fault": {[]string{"call c1 put lunch tea", "+10s"}, "✓ No request failed.", ""},
-		"harm":     {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1", "+40s"}, "The cluster is blocked.", "and 2 other requests have not succeeded"},
+		"harm":     {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1", "+40s"}, "The cluster is blocked.", "and 2 more have not succeeded"},
 		"too soon": {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1"}, "The cluster is blocked.", "c1's put(lunch, tea) is still waiting."},
 	} {
 		page, _ := tell(t, record(t, "quorum", "", c.lines...), "0", Options{})
