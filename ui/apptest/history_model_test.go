@@ -219,6 +219,8 @@ type historyModel struct {
 	trim    pathTrim
 	lifts   []stepPath // the user's steps beyond the trim's end
 
+	savedLifts int // how many of the lifts there were when the opened file was last saved
+
 	opened  *runContent
 	taken   map[stepPath]bool      // the steps that the user has added or redone in this sitting
 	actedAt map[stepPath]stepFates // by point, the fates before the user's latest action there
@@ -305,6 +307,11 @@ func (m *historyModel) trimInForce() pathTrim {
 		return pathTrim{m.trim.begin, 0, m.trim.through.upTo(m.trim.begin)}
 	}
 	return m.trim
+}
+
+// isLiftSaved reports whether the opened file has been saved without the trim's end, because of a step that is still kept.
+func (m *historyModel) isLiftSaved() bool {
+	return slices.ContainsFunc(m.lifts[:m.savedLifts], func(p stepPath) bool { return m.fates[p] == keptStep })
 }
 
 func (m *historyModel) isTrimResting() bool { return m.fates[m.trim.through] == cutStep }

@@ -52,6 +52,9 @@ func (h *historyTrial) save(asCopy bool) *runContent {
 	h.file = file
 
 	m := &h.model
+	if file == h.source {
+		m.savedLifts = len(m.lifts)
+	}
 	h.judge(lawKeeps, m.findLoss(content, false))
 	h.judge(lawDrops, m.findRevival(content))
 	h.judge(lawInvents, m.findStep(content, unknownStep, "it invents"))

@@ -196,6 +196,8 @@ func (h *historyTrial) beginRun(isResumed bool) {
 	h.shown.addAll(h.model.fates)
 	if before.trim == h.model.opened.trim { // the file still has it, even if it rests or is lifted
 		h.model.trim, h.model.lifts = before.trim, before.lifts
+	} else if s.Journal.Resumed != "" && !before.isLiftSaved() { // the log has it, and what has lifted it
+		h.model.trim, h.model.lifts = before.trim, before.lifts[before.savedLifts:]
 	} else if before.isTrimResting() { // the log still has it
 		h.model.trim = before.trim
 	}
@@ -554,7 +556,7 @@ func (h *historyTrial) trim(key string) {
 	if h.session().Journal.Edits() > edits {
 		begin, end := h.session().Journal.Trim()
 		through := h.session().History.Line()[max(begin, end)].At
-		h.model.trim, h.model.lifts = pathTrim{begin, end, pathOf(through)}, nil
+		h.model.trim, h.model.lifts, h.model.savedLifts = pathTrim{begin, end, pathOf(through)}, nil, 0
 	}
 	h.key("esc")
 }

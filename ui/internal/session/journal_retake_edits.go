@@ -40,6 +40,7 @@ func IsSaved(recording *script.Script) bool {
 type editRetaker struct {
 	session   *Session
 	recording *script.Script
+	names     *script.Names // of the recording's points so far
 
 	conflict   string // describes the first edit that is left out, or else the first whose text the script has changed too
 	hasLeftOut bool
@@ -49,16 +50,22 @@ type editRetaker struct {
 
 	visit []script.Entry           // the recording's entries from the last move up to the next
 	texts map[script.EntryKind]int // counts those that have been passed
+
+	trim       rundoc.Trim // the session's, after the recording's last edit of the trim so far
+	hasNewTrim bool        // the script's file has got another trim since
 }
 
-func newEditRetaker(s *Session, recording *script.Script) *editRetaker {
+func newEditRetaker(s *Session, recording *script.Script, names *script.Names) *editRetaker {
 	encoding := recording.Head.Encoding
 	marksText := encoding >= firstEncodingWithRemarks || (encoding >= firstEncodingWithEdits && recording.Head.From == "")
 	return &editRetaker{
 		session:    s,
 		recording:  recording,
+		names:      names,
 		marksText:  marksText && !recordsVariant(recording), // the script of a variant has the notes so far
 		isReworded: recfile.IsOfOtherWording(recording),
+		trim:       s.History.Doc().TrimEvenIfResting(),
+		hasNewTrim: recfile.HasFileSteps(recording) && !recfile.IsFileTrim(recording, s.History.Opened().Head()),
 	}
 }
 
@@ -73,6 +80,8 @@ func (r *editRetaker) retakeEntry(i int) {
 	isOwnPoint := s.History.Opened().FirstVisit(s.Timeline.Cursor()) == nil
 	_, isEdited := recfile.FindReplacedText(r.visit, e.Kind)
 	switch {
+	case recfile.IsAppliedTrim(*e):
+		r.retakeTrim(*e)
 	case recfile.IsRemark(*e):
 		isUnmarked := e.Kind == script.Mark && r.recording.Head.Encoding < firstEncodingWithRemarks
 		if recfile.IsAdded(entries, i) || isOwnPoint || isUnmarked {
@@ -198,8 +207,24 @@ func (r *editRetaker) isScriptText(e *script.Entry) bool {
 	return len(e.Claims) > 0 || r.texts[e.Kind] <= len(current)
 }
 
-// retakeHeader repeats the edits of the title, the speed, the pauses and the trim. names has the recording's points.
-func (r *editRetaker) retakeHeader(names *script.Names) {
+// retakeTrim sets a trim at the moment when the user did, so that a later fault lifts its end only until it is undone. A log has
+// the same edit where a move lifts the end or makes the trim rest, but then that move has just done so in the session too.
+func (r *editRetaker) retakeTrim(e script.Entry) {
+	s, doc := r.session, r.session.History.Doc()
+	begin, end, name := recfile.ParseTrimEdit(e.Text)
+	point, current := r.names.Find(name), doc.TrimEvenIfResting()
+
+	saysItRests := begin == 0 && end == 0 && doc.Trim() != current
+	isByUser := recfile.IsUnsaved(e) && current == r.trim && !saysItRests
+	marksFileTrim := r.recording.Head.Encoding >= firstEncodingWithRemarks
+	if isByUser && marksFileTrim && !r.hasNewTrim && point != nil {
+		s.Journal.ReplaceTrim(rundoc.NewTrim(begin, end, point))
+	}
+	r.trim = s.History.Doc().TrimEvenIfResting()
+}
+
+// retakeHeader repeats the edits of the title, the speed and the pauses, and makes sure that the run ends with the right trim.
+func (r *editRetaker) retakeHeader() {
 	s := r.session
 	h, replaced, edited := s.Journal.Header(), recfile.FindReplacedHeader(r.recording), &r.recording.Head
 	h.Title = mergeSetting(r, "title", replaced.Title, edited.Title, h.Title)
@@ -219,14 +244,13 @@ func (r *editRetaker) retakeHeader(names *script.Names) {
 			trim = rundoc.Trim{}
 		} else {
 			trim = rundoc.NewTrim(trim.Begin, trim.End, doc.LineThrough(trim.Through))
-			old = old.Within(names.Has) // a recording has only as much of it as it has reached
+			old = old.Within(r.names.Has) // a recording has only as much of it as it has reached
 		}
 	}
 
-	hasNewTrim := recfile.HasFileSteps(r.recording) && !recfile.IsFileTrim(r.recording, s.History.Opened().Head())
 	switch {
 	case trim == old:
-	case hasNewTrim && recfile.HasUnsavedTrim(r.recording):
+	case r.hasNewTrim && recfile.HasUnsavedTrim(r.recording):
 		r.noteConflict(fmt.Sprintf(msgOtherHeader, "trim"), true)
 	default:
 		s.Journal.ReplaceTrim(trim)

@@ -89,6 +89,7 @@ func (d *Doc) restore(p *timeline.Point) {
 		return
 	}
 	d.changeCuts()
+	d.lastRestore = d.last().ID
 
 	// Repeating a wait is no redo. A fault may begin with a wait that advances the clocks, so the user can undo
 	// "wait, crash A1" and then take "wait, crash A2". The first crash must stay undone.

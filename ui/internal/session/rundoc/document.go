@@ -22,6 +22,8 @@ type Doc struct {
 	cuts    map[*timeline.Point]int // the cut points, each with the ID of the jump that has cut it
 	ownsCut bool                    // no other Doc has that map
 
+	lastRestore int // the ID of the last visit that has restored a cut step, or 0
+
 	trim  Trim
 	lifts []*timeline.Point // the user's steps beyond the trim's end, since it was set
 

@@ -190,7 +190,7 @@ func (e *Editor) revealThrough(id int) {
 	for v := e.Unrevealed(); v != nil && v.ID <= id; v = e.Unrevealed() {
 		e.revealed++
 		e.time.Jump(v.At)
-		e.log.addVisit(e.doc, v)
+		e.log.addVisits(e.doc, v)
 		e.Observer.RevealMove(v)
 		for _, ev := range v.After {
 			e.Observer.RevealEntry(v, ev)

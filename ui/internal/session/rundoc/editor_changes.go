@@ -18,10 +18,7 @@ import (
 func (e *Editor) setDoc(d *Doc) {
 	added := d.visits[len(e.doc.visits):]
 	e.doc, e.tours = d, nil
-	for _, v := range added {
-		e.log.addVisit(d, v)
-	}
-	e.log.update(d)
+	e.log.addVisits(d, added...)
 }
 
 // NewStep returns the point that a choice leads to from the cursor. The caller must pass it to Take.
@@ -278,7 +275,7 @@ func (e *Editor) StartLog(made script.Head, promisesEnd bool, out io.Writer) {
 	}
 	for _, v := range e.doc.visits {
 		if e.IsRevealed(v) {
-			e.log.addVisit(e.doc, v)
+			e.log.addVisits(e.doc, v)
 		}
 	}
 	e.log.addCuts(e.doc)

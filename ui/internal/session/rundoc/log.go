@@ -14,7 +14,7 @@ type log struct {
 	stream
 	out     io.Writer
 	moveOf  map[int]int // by the ID of a visit, the number of moves up to its lines
-	lastCut int         // the ID of the last jump that cuts one of those visits
+	lastCut int         // the ID of the last visit that cuts one of those visits, or may restore it
 	head    script.Head // as the lines so far have it
 	trim    Trim        // likewise
 	rests   bool        // they say that this trim rests
@@ -48,7 +48,7 @@ func (l *log) addDraft(d, file *Doc) {
 	}
 
 	for _, v := range d.visits[:changes.lastVisit+1] {
-		l.addVisit(d, v)
+		l.addVisits(d, v)
 	}
 }
 
@@ -57,7 +57,7 @@ func (l *log) noteSaved(d *Doc) {
 	if l == nil {
 		return
 	}
-	l.savedTrim = new(d.trim)
+	l.savedTrim = new(d.Trim()) // a file has only the trim that is in force
 	l.add(recfile.SavedEdit())
 	l.commit(d)
 }
@@ -119,13 +119,21 @@ func (l *log) addTrim(d *Doc) {
 	l.trim, l.set, l.rests = trim, d.trim, rests
 }
 
-func (l *log) addVisit(d *Doc, v *Visit) {
+// addVisits records some visits, and only then the trim. So an edit that a move has caused follows that move.
+func (l *log) addVisits(d *Doc, visits ...*Visit) {
 	if l == nil {
 		return
 	}
+	for _, v := range visits {
+		l.stageVisit(d, v)
+	}
+	l.commit(d)
+}
+
+// stageVisit adds the entries of a visit, or a jump to it if the log has them. The caller must commit them.
+func (l *log) stageVisit(d *Doc, v *Visit) {
 	if _, isWritten := l.moveOf[v.ID]; isWritten {
 		l.jumpTo(v.At)
-		l.commit(d)
 		return
 	}
 
@@ -140,10 +148,13 @@ func (l *log) addVisit(d *Doc, v *Visit) {
 	}
 
 	l.moveOf[v.ID], l.lastCut = l.moves, max(l.lastCut, d.cuts[v.At])
-	l.commit(d)
+	if v.hides() != 0 {
+		l.lastCut = max(l.lastCut, d.lastRestore)
+	}
 }
 
-// addCuts goes on in a recording up to the jumps that cut the steps so far. Without those, the steps would count as kept.
+// addCuts goes on in a recording up to the visits that cut or restore the steps so far. Without those, an undone step would
+// count as kept, and a restored one as undone.
 func (l *log) addCuts(d *Doc) {
 	if l == nil || !d.IsRecording() || d.HasTask() {
 		return
@@ -155,7 +166,7 @@ func (l *log) addCuts(d *Doc) {
 	at := l.at
 	for id := 0; id <= l.lastCut; id++ {
 		if _, isWritten := l.moveOf[id]; !isWritten {
-			l.addVisit(d, d.visits[id])
+			l.addVisits(d, d.visits[id])
 		}
 	}
 	l.moveTo(d, Position{At: at})
@@ -196,11 +207,4 @@ func (l *log) moveTo(d *Doc, at Position) {
 	}
 	l.setInputs(at.At, at.Pending)
 	l.commit(d)
-}
-
-// update records the header and the trim.
-func (l *log) update(d *Doc) {
-	if l != nil {
-		l.commit(d)
-	}
 }

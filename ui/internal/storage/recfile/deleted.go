@@ -73,7 +73,7 @@ func (o *outline) listUsersPoints(among map[*point]bool) (points []*point) {
 			points = append(points, v.at)
 		}
 		for _, e := range v.entries {
-			if isUnsaved(e) && IsAppliedTrim(e) {
+			if IsUnsaved(e) && IsAppliedTrim(e) {
 				points = append(points, o.pointOfTrim(e))
 			}
 		}
@@ -99,7 +99,7 @@ func (o *outline) findLastTrimmed() *point {
 func (v *visit) isStep() bool { return len(v.entries) > 0 && v.entries[0].Kind == script.Choose }
 
 func (v *visit) hasUnsavedText() bool {
-	return slices.ContainsFunc(v.entries, func(e script.Entry) bool { return isUnsaved(e) && !IsAppliedTrim(e) })
+	return slices.ContainsFunc(v.entries, func(e script.Entry) bool { return IsUnsaved(e) && !IsAppliedTrim(e) })
 }
 
 // entriesWithout returns the entries without the visits to some points, which include their descendants. A jump to one of them

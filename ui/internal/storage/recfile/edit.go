@@ -155,7 +155,7 @@ func ApplyEdits(s *script.Script) (warnings []string) {
 		o.add(script.Entry{Kind: script.Back, Text: p.id(), Comment: toTrimComment})
 	}
 	if s.FromLink { // nobody resumes it
-		o.settleEdits(isUnsaved)
+		o.settleEdits(IsUnsaved)
 	}
 	s.Entries = o.entries()
 	return warnings
@@ -174,7 +174,7 @@ func (o *outline) applyEdit(h *script.Head, comment string) error {
 		o.settleSteps()
 		return nil
 	case savedEdit, discardedEdit:
-		o.settleEdits(isUnsaved)
+		o.settleEdits(IsUnsaved)
 		return nil
 	case savedTrimEdit:
 		o.settleEdits(IsAppliedTrim)

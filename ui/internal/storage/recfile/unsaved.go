@@ -115,7 +115,8 @@ func newTrace(what, replaced string) script.Entry {
 // IsTrace reports whether ApplyEdits has left e in place of an edit.
 func IsTrace(e script.Entry) bool { return e.Kind == script.Blank && e.Text != "" }
 
-func isUnsaved(e script.Entry) bool { return IsTrace(e) && e.N > 0 }
+// IsUnsaved reports whether e is the trace of an edit that the script's file lacks.
+func IsUnsaved(e script.Entry) bool { return IsTrace(e) && e.N > 0 }
 
 // settleEdits notes that the edits so far which match are no longer unsaved. Only the trace of a trim has a further use.
 func (o *outline) settleEdits(matches func(script.Entry) bool) {
@@ -144,7 +145,7 @@ func JoinText(entries []script.Entry, kind script.EntryKind) string {
 // FindReplacedText returns the text of a kind that a visit had before its unsaved edits, and reports whether it has any.
 func FindReplacedText(entries []script.Entry, kind script.EntryKind) (replaced string, isEdited bool) {
 	for _, e := range entries {
-		if isUnsaved(e) && e.Text == textWords[kind] {
+		if IsUnsaved(e) && e.Text == textWords[kind] {
 			return e.Because, true
 		}
 	}
@@ -153,22 +154,22 @@ func FindReplacedText(entries []script.Entry, kind script.EntryKind) (replaced s
 
 // IsAdded reports whether the entry at an index is an unsaved line of the user's that is neither a move nor a text.
 func IsAdded(entries []script.Entry, i int) bool {
-	return i > 0 && isUnsaved(entries[i-1]) && entries[i-1].Text == addedEdit
+	return i > 0 && IsUnsaved(entries[i-1]) && entries[i-1].Text == addedEdit
 }
 
 // HasUnsavedEdit reports whether a log marks any edit as unsaved.
-func HasUnsavedEdit(log *script.Script) bool { return slices.ContainsFunc(log.Entries, isUnsaved) }
+func HasUnsavedEdit(log *script.Script) bool { return slices.ContainsFunc(log.Entries, IsUnsaved) }
 
 // HasUnsavedTrim reports whether the user has set or deleted the trim of a log since its script's file was saved.
 func HasUnsavedTrim(log *script.Script) bool {
-	return slices.ContainsFunc(log.Entries, func(e script.Entry) bool { return isUnsaved(e) && IsAppliedTrim(e) })
+	return slices.ContainsFunc(log.Entries, func(e script.Entry) bool { return IsUnsaved(e) && IsAppliedTrim(e) })
 }
 
 // FindReplacedHeader returns a log's header with the title, the speed and the pauses that it had before its unsaved edits.
 func FindReplacedHeader(log *script.Script) script.Head {
 	h := log.Head
 	for _, e := range slices.Backward(log.Entries) {
-		if !isUnsaved(e) || !headerEdit.MatchString(e.Text) {
+		if !IsUnsaved(e) || !headerEdit.MatchString(e.Text) {
 			continue
 		}
 		if m := headerEdit.FindStringSubmatch(e.Because); m != nil {
