@@ -99,8 +99,9 @@ var (
 	// unfinished matches a text that ends with one space after a word or a sign that needs something to follow.
 	unfinished = regexp.MustCompile(` ([Tt]he|[=≠<>≤≥+×]) $`)
 
-	// loneNoun matches the rest of "W = # acks" and of "the # key", with any note that follows.
-	loneNoun = regexp.MustCompile(`^ (\pL+[^s\PL]s|key|sign)[.?!]?($|\s+#)`)
+	// loneNoun matches the rest of "W = # acks" and of "the # key", with any note that follows. Any other word may be an answer.
+	loneNoun = regexp.MustCompile(`^ ((ack|acceptor|client|failure|fault|message|node|read|replica|response|server|vote|write)s|` +
+		`copies|replies|key|sign)[.?!]?($|\s+#)`)
 )
 
 // bareLink matches the start of the run in a link.

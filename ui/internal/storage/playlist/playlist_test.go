@@ -109,7 +109,7 @@ func TestNumberSignOnASlideIsTextUnlessADurationFollows(t *testing.T) {
 			t.Errorf("%q: got %q, want it without its note", line, got)
 		}
 	}
-	for slide, note := range map[string]string{"== 2 + 2 =": "four", "== What is R =": "hands up", "== Count the": "ask the class", "== N >": "discuss"} {
+	for slide, note := range map[string]string{"== 2 + 2 =": "four", "== What is R =": "hands up", "== Count the": "ask the class", "== Is R + W >": "yes"} {
 		if got := StripComment(slide + " # " + note); got != slide {
 			t.Errorf("got %q, want the open question %q without its note", got, slide)
 		}
