@@ -63,6 +63,7 @@ var examples = map[Kind][][]string{
 		{"A1: promised 22, accepted (20, x)", "A2: promised 22", "A3: -               # or ? if it is not given"},
 		{"A1: promised 2.1, accepted (1.2, x)  # ROUND.PROPOSER"},
 		{"A1: p1 a1X reboot p3 a3?  # the Prepares and Accepts it gets"},
+		{"A1: prepare(1), accept(1, X), reboot, prepare(2)"},
 	},
 	History: {
 		{"C1: write x 1, 0..10", "C2: read x 0, 4..6", "initially x = 0"},

@@ -58,8 +58,10 @@ func TestInputWithoutARowGetsAnExampleOfEachKind(t *testing.T) {
 }
 
 func TestRefusalOfATraceHasAnExampleOfATrace(t *testing.T) {
-	const example = "A1: p1 a1X reboot"
-	for _, input := range []string{"S1: p1 a1X timeout p2¶S2: p1", "S1: prepare(1), propose(2)"} {
+	for input, example := range map[string]string{
+		"S1: p1 a1X timeout p2¶S2: p1": "A1: p1 a1X reboot",
+		"S1: prepare(1), propose(2)":   "A1: prepare(1), accept(1, X)",
+	} {
 		if _, err := notation.Read(expand(input), ""); err == nil || !strings.Contains(err.Error(), example) {
 			t.Errorf("%s: got\n%v\nwant a refusal with the example %q", input, err, example)
 		}
