@@ -20,6 +20,7 @@ import (
 	"synod/ui/internal/session/document"
 	"synod/ui/internal/storage/playlist"
 	"synod/ui/internal/text/fallback"
+	"synod/ui/internal/widget/keymap"
 )
 
 // Options configures Run.
@@ -238,12 +239,15 @@ var keylessMessages = map[string]string{
 	session.MsgScriptBack:   "The script goes back here; enter follows it.",
 }
 
-var actionName = regexp.MustCompile(`^[a-z]+([ /-][a-z]+)*$`)
+// bracedWord matches text in braces where a word can begin, and not within a quoted value such as "{back}".
+var bracedWord = regexp.MustCompile(`(?:^|\s)\{[^{}]+\}`)
 
-// stripBraces replaces each {action} in msg by the action's name, which is also its command. A vector such as
-// {dev1:2} keeps its braces.
+// stripBraces replaces each {action} in msg by the action's name, which is also its command. Other braces may be the user's, as
+// in the set {x}, and stay.
 func stripBraces(msg string) string {
-	return narrate.ExpandBraces(msg, func(name string) (string, bool) { return name, actionName.MatchString(name) })
+	return bracedWord.ReplaceAllStringFunc(msg, func(word string) string {
+		return narrate.ExpandBraces(word, func(name string) (string, bool) { return name, keymap.IsAction(name) })
+	})
 }
 
 // printMessage prints a message of package session, if there is one, reworded for the REPL.

@@ -32,9 +32,11 @@ func isAboutInput(err error) bool {
 }
 
 func TestFailedExpectationQuotesBracesAsTheyAre(t *testing.T) {
-	const expression = `chosen() == "v {A:2}"`
-	if out := transcript(t, "one-round", "expect "+expression); !strings.Contains(out, expression+" does not hold") {
-		t.Errorf("got\n%s\nwant the expression %s in the verdict", out, expression)
+	for _, value := range []string{"v {A:2}", "{x}", "v {x}", "{back}"} {
+		expression := fmt.Sprintf("chosen() == %q", value)
+		if out := transcript(t, "one-round", "expect "+expression); !strings.Contains(out, expression+" does not hold") {
+			t.Errorf("got\n%s\nwant the expression %s in the verdict", out, expression)
+		}
 	}
 }
 
