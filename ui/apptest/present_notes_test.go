@@ -1,6 +1,7 @@
 package apptest
 
 import (
+	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -134,4 +135,32 @@ func TestClickerSaysWhenThePlaylistIsOver(t *testing.T) {
 func newNotesScreen(scenes []tui.Scene) (*notes.Screen, error) {
 	screen, err := probe.NewNotesScreen(scenes)
 	return screen.(*notes.Screen), err
+}
+
+func TestNotesIgnoreAnotherFileOfTheSameName(t *testing.T) {
+	inEmptyHome(t, func(t *testing.T) {
+		open := func(week string) Options {
+			_ = os.Mkdir(week, 0o700)
+			_ = os.WriteFile(week+"/talk.synod", []byte(scriptWithNotes), 0o600)
+			return optionsToOpen(t, week+"/talk.synod")
+		}
+		own, other := open("week1"), open("week2")
+		notes, err := newNotesScreen([]tui.Scene{{Name: own.Name, Script: own.Open}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		notes.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
+		expectNotes := func(want string) {
+			t.Helper()
+			notes.Look()
+			if screen := notes.Canvas().String(); !strings.Contains(screen, want) {
+				t.Errorf("no %q in the notes:\n%s", want, screen)
+			}
+		}
+
+		start(t, 80, 24, other).press("right", "right")
+		expectNotes("step 0 of 3")
+		start(t, 80, 24, own).press("right")
+		expectNotes("step 1 of 3")
+	})
 }

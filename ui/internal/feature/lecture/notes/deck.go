@@ -15,6 +15,7 @@ import (
 	"synod/ui/internal/session/quiz"
 	"synod/ui/internal/session/rundoc"
 	"synod/ui/internal/storage/playlist"
+	"synod/ui/internal/storage/userdata"
 	"synod/ui/internal/text/textwidth"
 )
 
@@ -28,6 +29,7 @@ type Scene struct {
 // deck holds the notes of one script, one stop per move.
 type deck struct {
 	name, title string
+	file        string // as in userdata.Source
 	stops       []stop
 	isSlide     bool     // it has one stop
 	firstStep   int      // at which the scene opens
@@ -62,6 +64,9 @@ func newDeck(s Scene, protocols script.Registry) (deck, error) {
 		return deck{}, err
 	}
 	d := deck{name: s.Name, title: narrate.Clean(s.Script.Head.Title), isSlide: playlist.IsSlide(s.Script)}
+	if !s.Script.BuiltIn {
+		d.file = userdata.SourceAt(s.Script.File).File
+	}
 	d.firstStep = s.Script.Head.Begin
 	d.sceneNote = splitRemarks("!", s.Note, 0, canvas.Plain.Bold())
 

@@ -29,7 +29,8 @@ type projection struct {
 // findProjection returns the scene of the latest lecture. A run that has been recorded since then comes first, because a
 // single scenario and plain mode keep no account of a lecture.
 func findProjection(decks []deck) projection {
-	shown, recorded := findLecture(decks), findLatestRecording(decks)
+	sources := userdata.ReadSources()
+	shown, recorded := findLecture(decks, sources), findLatestRecording(decks, sources)
 	switch {
 	case shown.isLecture && recorded.recording != "" && shown.recording == recorded.recording:
 		shown.changed, shown.size = recorded.changed, recorded.size
@@ -43,17 +44,23 @@ func findProjection(decks []deck) projection {
 	return shown
 }
 
+// mayHaveSource reports whether a recording with the deck's name may be a run of its script. Files in different folders share names.
+func (d *deck) mayHaveSource(source userdata.Source) bool {
+	return !source.IsKnown || source.File == d.file || userdata.IsSameFile(source.File, d.file)
+}
+
 // findLecture returns the position of the latest lecture that is at one of the decks.
-func findLecture(decks []deck) projection {
+func findLecture(decks []deck, sources userdata.Sources) projection {
 	for lecture, changed := range playlist.SavedLectures() {
 		if time.Since(changed) > maxAge {
 			break
 		}
 
 		at := lecture.Position()
+		isShown := func(d deck) bool { return d.name == at.Name && d.mayHaveSource(sources.Of(at.Recording)) }
 		i := at.Index // a playlist may have a scene twice
-		if i < 0 || i >= len(decks) || decks[i].name != at.Name {
-			i = slices.IndexFunc(decks, func(d deck) bool { return d.name == at.Name })
+		if i < 0 || i >= len(decks) || !isShown(decks[i]) {
+			i = slices.IndexFunc(decks, isShown)
 		}
 		if i >= 0 {
 			return projection{deck: i, recording: at.Recording, isLecture: true, changed: changed}
@@ -63,10 +70,10 @@ func findLecture(decks []deck) projection {
 }
 
 // findLatestRecording returns the most recently changed recording of any deck.
-func findLatestRecording(decks []deck) (latest projection) {
+func findLatestRecording(decks []deck, sources userdata.Sources) (latest projection) {
 	all, _ := userdata.List() // without the folder there are none
 	for _, r := range all {
-		i := slices.IndexFunc(decks, func(d deck) bool { return r.Of(d.name) })
+		i := slices.IndexFunc(decks, func(d deck) bool { return r.Of(d.name) && d.mayHaveSource(sources.Of(r.Path)) })
 		if i < 0 {
 			continue
 		}
