@@ -49,12 +49,13 @@ func (j *Journal) edit(change func()) {
 	j.session.refresh()
 }
 
-// NoteSaved records that the script's own file has all edits so far, so that a resumed run does not repeat them.
-func (j *Journal) NoteSaved() {
+// NoteSaved records that the script's own file has all edits so far, so that a resumed run does not repeat them. file is
+// its new content, or nil if that is unknown.
+func (j *Journal) NoteSaved(file *script.Script) {
 	if j.Resumed != "" { // that recording still has them as unsaved
 		j.ensureFile()
 	}
-	j.session.History.NoteWritten()
+	j.session.History.NoteWritten(file)
 }
 
 // RecordDraft creates the recording's file at once, because the run has begun with edits.

@@ -58,12 +58,30 @@ func CanContinue(recording, source *script.Script, protocols script.Registry) bo
 	}
 
 	// Saving would write those steps back. A hand-written file takes none, so there they can be a branch.
-	if _, deleted := trial.dropDeletedSteps(recording); deleted.HaveUsersWork && trial.isScriptARecording() {
+	pruned, deleted := trial.dropDeletedSteps(recording)
+	if trial.isScriptARecording() && (deleted.HaveUsersWork || mayRestoreDeletedAction(pruned, source, protocols)) {
 		return false
 	}
 
 	trial.Begin()
 	return trial.Journal.ReplayRecording(recording)
+}
+
+// mayRestoreDeletedAction reports whether a recording has an action, such as an undo, that its file may have lost since. A log
+// does not say whose its actions are. So once the file's have changed, any that the file lacks may be a deleted one.
+func mayRestoreDeletedAction(recording, file *script.Script, protocols script.Registry) bool {
+	recorded := recfile.FindFileDigests(recording).Actions
+	if recorded == "" || recorded == recfile.DigestFile(file).Actions {
+		return false
+	}
+
+	trial, err := Open(file, protocols)
+	if err != nil {
+		return true
+	}
+	trial.Begin()
+	r := newRetaker(trial, recording)
+	return !r.retakeAll() || r.hasAddedAction
 }
 
 // hasEditableFile reports whether the script's steps are those of a file that the user may change before the run is resumed.

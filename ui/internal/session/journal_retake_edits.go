@@ -21,6 +21,7 @@ const (
 	msgOtherText     = "The file and your unsaved edit have both changed the text at step %d. Both are kept."
 	msgNoText        = "The file no longer has the text at step %d. Your unsaved edit of it is kept."
 	msgLongText      = "The file has another text at step %d now, and no room for both. Yours is still in the last recording."
+	msgOtherMark     = "The file has the mark %s at step %d now. Your mark %s is still in the last recording."
 	msgOtherQuestion = "The file has another question at step %d now. Yours is still in the last recording."
 )
 
@@ -53,6 +54,15 @@ type editRetaker struct {
 
 	trim       rundoc.Trim // the session's, after the recording's last edit of the trim so far
 	hasNewTrim bool        // the script's file has got another trim since
+
+	hasNewMarks bool          // likewise
+	oldMarks    map[mark]bool // those of the script's at the time that have been passed
+}
+
+// mark is the name of a point.
+type mark struct {
+	name string
+	at   *timeline.Point
 }
 
 func newEditRetaker(s *Session, recording *script.Script, names *script.Names) *editRetaker {
@@ -66,6 +76,9 @@ func newEditRetaker(s *Session, recording *script.Script, names *script.Names) *
 		isReworded: recfile.IsOfOtherWording(recording),
 		trim:       s.History.Doc().TrimEvenIfResting(),
 		hasNewTrim: recfile.HasFileSteps(recording) && !recfile.IsFileTrim(recording, s.History.Opened().Head()),
+
+		hasNewMarks: s.hasEditableFile() && recfile.FindFileDigests(recording).Marks != recfile.DigestFile(s.Script).Marks,
+		oldMarks:    map[mark]bool{},
 	}
 }
 
@@ -82,9 +95,10 @@ func (r *editRetaker) retakeEntry(i int) {
 	switch {
 	case recfile.IsAppliedTrim(*e):
 		r.retakeTrim(*e)
+	case e.Kind == script.Mark:
+		r.retakeMark(*e, recfile.IsAdded(entries, i), isOwnPoint)
 	case recfile.IsRemark(*e):
-		isUnmarked := e.Kind == script.Mark && r.recording.Head.Encoding < firstEncodingWithRemarks
-		if recfile.IsAdded(entries, i) || isOwnPoint || isUnmarked {
+		if recfile.IsAdded(entries, i) || isOwnPoint {
 			r.addRemark(*e)
 		}
 	case !recfile.IsText(*e) || isEdited:
@@ -175,6 +189,42 @@ func mergeTexts(kind script.EntryKind, replaced, edited, current string) (merged
 // without returns the paragraphs that are not among the others.
 func without(paragraphs, others []string) []string {
 	return slices.DeleteFunc(slices.Clone(paragraphs), func(p string) bool { return slices.Contains(others, p) })
+}
+
+// retakeMark repeats a mark of the user's, unless it would replace one that the script's file has got since. A point has one
+// name, and a name one point.
+func (r *editRetaker) retakeMark(e script.Entry, isUnsaved, isOwnPoint bool) {
+	own := mark{e.Text, r.session.Timeline.Cursor()}
+	if !isUnsaved {
+		r.oldMarks[own] = true
+	}
+
+	mayBeUnsaved := isUnsaved || r.recording.Head.Encoding < firstEncodingWithRemarks
+	if !mayBeUnsaved && !isOwnPoint {
+		return
+	}
+
+	switch rival, hasRival := r.findNewRival(own); {
+	case hasRival && !mayBeUnsaved: // the user has moved it since, and has saved that
+	case hasRival && r.hasNewMarks:
+		r.noteConflict(fmt.Sprintf(msgOtherMark, rival.name, rival.at.Step, own.name), true)
+	default:
+		r.addRemark(e)
+	}
+}
+
+// findNewRival returns a mark of the script's that own would replace, and that the recording has not had so far.
+func (r *editRetaker) findNewRival(own mark) (rival mark, found bool) {
+	for _, v := range r.session.History.Opened().Visits() {
+		for _, ev := range v.After {
+			other := mark{ev.Entry.Text, v.At}
+			isReplaced := ev.Entry.Kind == script.Mark && other != own && (other.name == own.name || other.at == own.at)
+			if isReplaced && !r.oldMarks[other] {
+				return other, true
+			}
+		}
+	}
+	return mark{}, false
 }
 
 // addRemark adds a mark, a speaker's note or an assertion, unless the cursor has it.

@@ -31,7 +31,8 @@ type Doc struct {
 	diverges bool // the file's fingerprints are not those of its points
 	revision int  // see Revision
 
-	hasSavedOwn bool // the file has the user's own steps too; see Editor.Saved
+	hasSavedOwn bool           // the file has the user's own steps too; see Editor.Saved
+	written     *script.Script // the file as the user has last saved it, or nil
 }
 
 // visitIndex lists the visits to each point. Successive versions of a Doc share it, so that a step takes constant time.

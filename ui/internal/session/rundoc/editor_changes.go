@@ -1,6 +1,7 @@
 package rundoc
 
 import (
+	"cmp"
 	"errors"
 	"io"
 	"slices"
@@ -270,6 +271,7 @@ func (e *Editor) StartLog(made script.Head, promisesEnd bool, out io.Writer) {
 	e.log = newLog(e.doc, head, out)
 	e.log.describesFile = e.HasEditableFile
 	e.log.noteFileTrim(e.saved.Head())
+	e.log.noteFileDigests(cmp.Or(e.saved.written, e.saved.source))
 	if e.saved.Start() != e.doc.Start() {
 		e.log.addDraft(e.doc, e.saved)
 	}

@@ -27,6 +27,7 @@ type log struct {
 	describesFile bool   // the lines say which steps and which trim the script's file has
 	isInFile      bool   // they say that it has the last step
 	fileTrim      [2]int // the begin and the end that they give
+	fileDigests   recfile.Digests
 }
 
 func newLog(d *Doc, head script.Head, out io.Writer) *log {
@@ -70,6 +71,18 @@ func (l *log) noteFileTrim(file script.Head) {
 	l.fileTrim = [2]int{file.Begin, file.End}
 	l.add(recfile.FileTrimEdit(file))
 	l.write(l.flush())
+}
+
+// noteFileDigests records the digests of the script's own file.
+func (l *log) noteFileDigests(file *script.Script) {
+	if l == nil || !l.describesFile {
+		return
+	}
+	if digests := recfile.DigestFile(file); digests != l.fileDigests {
+		l.fileDigests = digests
+		l.add(recfile.FileDigestsEdit(digests))
+		l.write(l.flush())
+	}
 }
 
 // noteStepsSaved records that the script's own file has all steps so far.

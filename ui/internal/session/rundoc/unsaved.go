@@ -161,11 +161,17 @@ func (e *Editor) NoteSaved() {
 }
 
 // NoteWritten is NoteSaved for a file that has just been written. A recording then has the user's steps too.
-func (e *Editor) NoteWritten() {
+// file is its new content, or nil if that is unknown.
+func (e *Editor) NoteWritten(file *script.Script) {
 	e.NoteSaved()
+	e.saved = e.doc.fork()
+	e.saved.written = file
+
 	e.log.noteFileTrim(e.doc.Addition(e.doc.saved).Head)
+	if file != nil {
+		e.log.noteFileDigests(file)
+	}
 	if e.doc.IsRecording() {
-		e.saved = e.doc.fork()
 		e.saved.hasSavedOwn = true
 		e.log.noteStepsSaved(e.doc)
 	}

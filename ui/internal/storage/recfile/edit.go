@@ -39,6 +39,7 @@ var (
 		`^edit\s+(?:title|(?:speed|pauses)\s+\S+$|(?:[a-z]+|move\s+)\d+\s+(?:note|chapter|question))(?:\s|$)`, // the recorder's words, with any value
 		`^edit (?:added|(?:file|own|saved) steps|saved|saved trim|discarded|detached)$`,
 		fileTrimEdit.String(),
+		fileDigestsEdit.String(),
 		`(?i:^edit\W+(?:trim\s+\d|speed\s+[\d.+-]\S*$|pauses\s+(?:true|false)$))`,
 		`(?i:^edit\W+(?:[a-z]*\d+\s+)?(?:title|note|chapter|question)s?\s*["'“„\x60])`,
 		`^edit\s+(?:[a-z]+|move\s+)\d+\s+(?:\S+\s+)?(?:-\d+\s+)?"`,                 // the kind of text is misspelt or missing
@@ -181,7 +182,7 @@ func (o *outline) applyEdit(h *script.Head, comment string) error {
 		return nil
 	}
 
-	if fileTrimEdit.MatchString(comment) {
+	if fileTrimEdit.MatchString(comment) || fileDigestsEdit.MatchString(comment) {
 		o.visits[0].entries = append(o.visits[0].entries, script.Entry{Kind: script.Blank, Text: comment})
 		return nil
 	}

@@ -17,6 +17,7 @@ import (
 //	# edit own steps     from the last step on, they are the user's, as they are at the start of a log
 //	# edit saved steps   the file has all steps so far, and the next ones
 //	# edit file trim 2 9 the file's header has this begin and end; at the start of a log, it has none
+//	# edit file marks=…  the file has these Digests; at the start of a log, they are empty
 //	# edit saved         the file has all edits so far
 //	# edit saved trim    the last edit of the trim only repeats the file's
 //	# edit discarded     the user has given up all edits so far
