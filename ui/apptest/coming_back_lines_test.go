@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"synod/ui/internal/storage/userdata"
 )
 
 // These tests come back to a file whose marks, queued requests or undos have been changed in a text editor.
@@ -99,6 +101,25 @@ func TestOwnUndoIsSavedBesideThoseOfTheFile(t *testing.T) {
 		resumeTalk(t, strings.Replace(readFile(t, "talk.synod"), "Title900", "Better", 1)).press("r", "enter").expect("Saved")
 		if got := readFile(t, "talk.synod"); strings.Count(got, "undo 1") != 3 || !strings.Contains(got, "Better") {
 			t.Errorf("got the file\n%s\nwant three undos and the new title", got)
+		}
+	})
+}
+
+func TestDiscardingRemovesTheEditsOfAWhatIf(t *testing.T) {
+	go serveCommands(t)
+	inEmptyHome(t, func(t *testing.T) {
+		p := openTalk(t, writtenTalk).press("right").runCommands("crash A1").press(`"`).submit("Saved in a copy.")
+		p.press("r", "enter").expect("Saved").quit()
+		resumeTalk(t, writtenTalk).runCommands("mark mine").press(`"`).submit(" Zebra.").quit()
+		openTalk(t, writtenTalk).press("D").expect("discarded").quit()
+
+		_ = userdata.KeepList("talk.synod") // as synod open does
+		if got, err := callCommand("", "export", "--last", "-f", "md"); strings.Contains(got, "Zebra") || !strings.Contains(got, "Saved in a copy.") {
+			t.Errorf("got %v and the export\n%s\nwant only the saved note", err, got)
+		}
+		p = resumeTalk(t, writtenTalk).expect("Saved in a copy.").expectNot("Zebra")
+		if marks := listMarks(p.session()); len(marks) != 1 {
+			t.Errorf("got the marks %v, want only the file's", marks)
 		}
 	})
 }

@@ -174,7 +174,13 @@ func (o *outline) applyEdit(h *script.Head, comment string) error {
 	case savedStepsEdit:
 		o.settleSteps()
 		return nil
-	case savedEdit, discardedEdit:
+	case savedEdit:
+		o.settleEdits(IsUnsaved)
+		return nil
+	case discardedEdit:
+		for _, v := range o.visits {
+			v.revertEdits()
+		}
 		o.settleEdits(IsUnsaved)
 		return nil
 	case savedTrimEdit:

@@ -131,6 +131,22 @@ func (o *outline) settleEdits(matches func(script.Entry) bool) {
 	}
 }
 
+// revertEdits takes back the visit's unsaved texts and remarks. On the user's own steps, they would otherwise count as saved in a copy.
+func (v *visit) revertEdits() {
+	for i := len(v.entries) - 1; i > 0; i-- {
+		if IsAdded(v.entries, i) && IsRemark(v.entries[i]) {
+			v.entries = slices.Delete(v.entries, i, i+1)
+		}
+	}
+
+	for _, kind := range []script.EntryKind{script.Chapter, script.Narrate, script.Ask} {
+		replaced, isEdited := FindReplacedText(v.entries, kind)
+		if e, err := ParseEditedText(kind, replaced); isEdited && err == nil { // a text that is too long for an edit is the file's
+			v.entries = ReplaceText(v.entries, e, func(e script.Entry) *script.Entry { return &e })
+		}
+	}
+}
+
 // JoinText returns all text of a kind among the entries of a visit, as an edit has it.
 func JoinText(entries []script.Entry, kind script.EntryKind) string {
 	var texts []string
