@@ -1,6 +1,7 @@
 package network_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -118,5 +119,25 @@ func TestTypedValueExplainsNoVectorBeforeTheFirst(t *testing.T) {
 	r := play(t, "protocol: quorum\nparams: nodes=5 n=3", "call c1 put lunch cherry")
 	if screen := paint(network.New(r.points[0].World).Layout(r.view(), 120, 28), false).String(); strings.Contains(screen, "[dev1") {
 		t.Errorf("got\n%s\nwant no order of components", screen)
+	}
+}
+
+// drawTyped draws the last point of a run as a live cluster would, which does not know the steps to come.
+func (r *playedRun) drawTyped(v *network.View, w, h int) *network.Picture {
+	net := network.New(r.points[0].World)
+	for _, at := range r.points {
+		net.MakeRoomFor(at.World)
+	}
+	return net.Layout(v, w, h)
+}
+
+func TestReplyFromTheApexKeepsALongValueAndItsVector(t *testing.T) {
+	r := playAll(t, "protocol: quorum", complete("c1 put colour watermelon via dev1"),
+		[]string{"call c1 get colour via dev1", "deliver c1>dev1", "deliver dev1>dev3", "deliver dev3>dev1"})
+	pic := r.drawTyped(r.view(), 80, 17)
+	if !slices.ContainsFunc(pic.Chips, func(c network.Chip) bool {
+		return c.Route.To == "c1" && strings.Contains(c.Line.String(), "reply watermelon [1 0 0]")
+	}) {
+		t.Errorf("got\n%s\nwant the value and its vector on the way to c1", paint(pic, false))
 	}
 }
