@@ -141,3 +141,16 @@ func TestReplyFromTheApexKeepsALongValueAndItsVector(t *testing.T) {
 		t.Errorf("got\n%s\nwant the value and its vector on the way to c1", paint(pic, false))
 	}
 }
+
+func TestReplicasTakeRoomForADotOnlyOnceItOccurs(t *testing.T) {
+	const header = "protocol: quorum\nparams: {put-reply: own}\nmenu: {drops: any}"
+	r := play(t, header, "call c1 put colour watermelon via dev3", "deliver c1>dev3")
+	v := r.view()
+	toDev2 := slices.IndexFunc(r.last.World.Flight(), func(e engine.Envelope) bool { return e.To == "dev2" })
+	v.Next, v.IsSelection = r.last.World.Flight()[toDev2].Choice(engine.DropMsg), true
+	wantText(t, paint(r.drawTyped(v, 80, 17), false).String(), "drop: put watermelon [0 0 1] ▶")
+
+	r = playAll(t, header+"\nnames: {dev1: A, dev2: B, dev3: C}",
+		complete("c1 put colour watermelon via C"), complete("c2 put colour strawberry via C"))
+	wantText(t, linesOf(r.drawTyped(r.view(), 80, 17), "dev1"), "colour:", "watermelon [0 0 1]", "strawberry [0 0 0]+C:2")
+}
