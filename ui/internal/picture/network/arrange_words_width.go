@@ -21,7 +21,7 @@ func (n *Network) PreferredWidth() int {
 		return 0
 	}
 	least, whole := (&arranger{net: n, w: minWholeWordsWidth}).leastRoleWidths(), n.wholeRoleWidths()
-	return max(usualRoleWidth, whole.role) + max(usualRoleGap, whole.gap) + max(usualReplicaWidth, whole.replica) + least.ring
+	return max(usualRoleWidth, whole.role) + max(usualRoleGap, whole.gap) + max(n.essentialReplicaWidth(), whole.replica) + least.ring
 }
 
 func (n *Network) measureWholeWordsWidth() int {

@@ -154,3 +154,12 @@ func TestReplicasTakeRoomForADotOnlyOnceItOccurs(t *testing.T) {
 		complete("c1 put colour watermelon via C"), complete("c2 put colour strawberry via C"))
 	wantText(t, linesOf(r.drawTyped(r.view(), 80, 17), "dev1"), "colour:", "watermelon [0 0 1]", "strawberry [0 0 0]+C:2")
 }
+
+func TestSparseVersionsComeBeforeTheLongValuesOfClients(t *testing.T) {
+	const header = "protocol: quorum\nparams: {nodes: 5, ring: riak, stand-in: fallback, put-reply: own}"
+	r := playAll(t, header, complete("c1 put dinner pear via dev4"), complete("c2 put lunch rice via dev4"),
+		complete("c2 put shelf ivy via dev5"), []string{"call c1 put colour watermelon via dev5"})
+	for w := 110; w <= 130; w += testenv.Pick(7, 1) {
+		wantText(t, linesOf(r.drawTyped(r.view(), w, 28), "dev4"), "dinner: pear", "lunch: rice", "shelf: ivy", "not a replica of colour")
+	}
+}
