@@ -514,6 +514,20 @@ func TestOnlyEnoughNodesAreCalledAQuorum(t *testing.T) {
 	}
 }
 
+func TestHeadlineNamesTheLevelThatIsBlocked(t *testing.T) {
+	const lines = "c1 put cart milk at ALL; play 9; c2 get cart at ALL; play 9; crash dev1; play 3"
+	for _, c := range []struct{ config, lines, want string }{
+		{"cassandra", lines, "cart has no quorum for writes at ALL and reads at ALL."},
+		{"cassandra nodes=3", lines, "is blocked for writes at ALL and reads at ALL."},
+		{"cassandra nodes=3", lines + "; restart dev1; play 3", "some requests had no quorum for 3 s."},
+	} {
+		s := experiment{config: c.config, seed: 9, lines: c.lines}.perform(t)
+		closeAndCheck(t, s)
+		expectText(t, strings.Replace(Close(openAtEnd(t, s)).Headline, "Some", "some", 1), c.want, "was blocked")
+		expectText(t, s.Inquiry.CompareWithoutFaults().Headline, c.want, "was blocked")
+	}
+}
+
 func TestReasonIsAboutWhatTheFaultsChanged(t *testing.T) {
 	for _, c := range []struct {
 		experiment

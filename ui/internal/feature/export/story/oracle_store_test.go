@@ -9,6 +9,7 @@ import (
 
 	"synod/engine"
 	"synod/ui/internal/freeplay/sim"
+	"synod/ui/internal/narrate/outlook"
 	"synod/ui/internal/narrate/recap"
 )
 
@@ -52,6 +53,25 @@ func (o *oracle) findTimestamp(write *engine.Op) int {
 }
 
 var levelPattern = regexp.MustCompile(`(writes|reads) (at \w+)`)
+
+// isBlockedAt checks that a sentence about a blockage names the consistency levels that it assumes, and that no new request at
+// one of them succeeds. An empty key is any key.
+func (o *oracle) isBlockedAt(levels, key string) bool {
+	key = cmp.Or(key, "probe")
+	for _, level := range levelPattern.FindAllStringSubmatch(levels, -1) {
+		name, args := "get", key
+		if level[1] == "writes" {
+			name, args = "put", key+" probe"
+		}
+
+		for _, n := range o.w.System().Nodes() {
+			if o.w.Up(n.ID) && !o.w.System().Role(n.ID).Client && o.serves(name, args+" "+level[2]+" via "+string(n.ID)) {
+				return false
+			}
+		}
+	}
+	return levels == outlook.Of(o.w).Levels
+}
 
 // servesNewRequests checks that a new put and a new get succeed through each node that a sentence names. They have the
 // default level, unless it names another.

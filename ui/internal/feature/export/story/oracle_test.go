@@ -571,12 +571,17 @@ func clusterClaims() []claim {
 		{`‘(.+)’ was violated\.`, func(o *oracle, m []string) bool {
 			return slices.ContainsFunc(narrate.Violations(o.end), func(i int) bool { return o.w.System().Properties()[i].Name == m[1] })
 		}},
-		{`[Tt]he cluster is blocked\.`, func(o *oracle, _ []string) bool { return hasBlockage(o.w) && o.staysBlocked() }},
+		{`[Tt]he cluster is blocked(?: for (\w+ at .+))?\.`, func(o *oracle, m []string) bool {
+			return hasBlockage(o.w) && (m[1] != "" || o.staysBlocked()) && o.isBlockedAt(m[1], "")
+		}},
 		{`[Tt]he cluster is blocked for writes\.`, func(o *oracle, _ []string) bool {
 			return o.isTrue("The cluster is blocked.") && o.w.History().Last().Outcome == engine.OK
 		}},
-		{`[Nn]ew requests have no quorum\.`, func(o *oracle, _ []string) bool { return lacksQuorum(o.w) }},
-		{`(.+) ha(?:s|ve) no quorum\.`, func(o *oracle, m []string) bool { return areSame(splitList(m[1]), outlook.Of(o.w).KeysWithoutQuorum) }},
+		{`[Nn]ew (?:requests|(\w+ at .+)) have no quorum\.`, func(o *oracle, m []string) bool { return lacksQuorum(o.w) && o.isBlockedAt(m[1], "") }},
+		{`(.+) ha(?:s|ve) no quorum(?: for (\w+ at .+))?\.`, func(o *oracle, m []string) bool {
+			keys := splitList(m[1])
+			return areSame(keys, outlook.Of(o.w).KeysWithoutQuorum) && o.isBlockedAt(m[2], keys[0])
+		}},
 		{`(?:[Tt]he cluster was blocked|Some requests had no quorum) for (\d+) s\.`, (*oracle).hasOutage},
 		{`At step (\d+) the reason was “(.+)”\.`, func(o *oracle, m []string) bool {
 			return isCapacityOf(o.end.Line()[number(m[1])].State(), m[2]+".")
