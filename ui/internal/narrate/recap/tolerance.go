@@ -124,7 +124,8 @@ func describeQuorumWithout(p *timeline.Point, missed []engine.Choice) string {
 			continue
 		}
 
-		sentence := prose.List(members) + prose.Plural(len(members), " was", " were") + " a quorum without " + prose.List(absent) + "."
+		// To call one node a quorum would suggest the consistency level QUORUM.
+		sentence := prose.List(members) + prose.Plural(len(members), " was enough", " were a quorum") + " without " + prose.List(absent) + "."
 		if q.Caveat != "" {
 			return narrate.WithDisplayNames(sys, q.Caveat) + ", so " + sentence
 		}

@@ -501,6 +501,7 @@ func TestOnlyEnoughNodesAreCalledAQuorum(t *testing.T) {
 		{"paxos acceptors=4", propose, "A4", "A1, A2 and A3 were a quorum without A4."},
 		{"paxos acceptors=4 quorum1=3 quorum2=2", propose, "A4", "were a quorum without A4."},
 		{"quorum", puts, "dev3", "were a quorum without"},
+		{"quorum w=1", puts, "dev3", "was enough without C."},
 		{"riak nodes=3", "crash %[1]s; c1 put bag tea; play 10; restart %[1]s; play 15", "dev2", "counted twice, once as a fallback, so"},
 	} {
 		t.Run(c.config, func(t *testing.T) {

@@ -114,7 +114,7 @@ func courseClaims() []claim {
 	}
 }
 
-var quorumWithout = regexp.MustCompile(`(?:(\w+ counted [\w ,]+), so )?(\w+(?:, \w+)*(?: and \w+)?) (?:was|were) a quorum without ([^.]+)\.`)
+var quorumWithout = regexp.MustCompile(`(?:(\w+ counted [\w ,]+), so )?(\w+(?:, \w+)*(?: and \w+)?) (?:was enough|were a quorum) without ([^.]+)\.`)
 
 // hasQuorumWithout checks that some nodes were enough although others were silent. That a step has marked them as a quorum
 // does not show it, since a step marks whatever its node has waited for.
