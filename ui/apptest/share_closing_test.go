@@ -181,5 +181,5 @@ func TestClosingKeepsNoLaneForAnEarlierRival(t *testing.T) {
 
 func TestClosingOfALogCitesNoBareRefusal(t *testing.T) {
 	p := openFile(t, 80, 24, "testdata/raft-two-takeovers.synod", Options{NoRecord: true, Replay: true})
-	p.pressAndWait("G").expect("c1's append(milk) got no result", "succeeded only when retried").expectNot("refuses")
+	p.pressAndWait("G").expect("c1's append(milk) got no result", "needed a retry").expectNot("refuses")
 }

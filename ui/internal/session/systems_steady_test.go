@@ -112,7 +112,7 @@ func TestComparisonSaysThatAResendSucceeds(t *testing.T) {
 	c.run(12)
 	c.do("crash DN1")
 	c.run(40)
-	if got, want := c.Inquiry.CompareWithoutFaults().Headline, "succeeded only when retried"; !strings.Contains(got, want) {
+	if got, want := c.Inquiry.CompareWithoutFaults().Headline, "needed a retry"; !strings.Contains(got, want) {
 		t.Errorf("got the headline %q, want %q in it", got, want)
 	}
 }

@@ -76,5 +76,5 @@ func TestRetriedRequestIsNoSameAnswer(t *testing.T) {
 	do(t, s, "9s; partition "+string(findLeader(t, s))+"; 15s; heal; 5s")
 	s.Sim.Clients = true
 	do(t, s, "10s")
-	wantVerdict(t, s, recap.Retried, "With your partition, c1's append(soup) succeeded only when retried. Also, S2 took over.")
+	wantVerdict(t, s, recap.Retried, "With your partition, c1's append(soup) needed a retry. Also, S2 took over.")
 }

@@ -26,7 +26,7 @@ func TestSummaryOfAPartCountsOnlyWhatEndsThere(t *testing.T) {
 	do(t, s, "call c1 put m elm via A; 9s; crash A; call c2 get m via A; 20s")
 	line := s.Timeline.Cursor().Line()
 
-	const whole = "c1's put(k, oak) and 1 more failed or got no result, but oak reached 1 of 3 replicas; the cluster was blocked for 20 s"
+	const whole = "c1's put(k, oak) and 1 more did not succeed, but oak reached 1 of 3 replicas; the cluster was blocked for 20 s"
 	const part = "c2's get(m) failed"
 	if got := wordLine(line); got != whole {
 		t.Errorf("the whole run: got %q, want %q", got, whole)
@@ -63,7 +63,7 @@ func TestHeadlineLeadsWithTheWorstDamage(t *testing.T) {
 		{"a resend", "gfs steady=true", 3, "10s; crash CS1", "stored more than once.", "no result"},
 		{"a majority that is back", "multi-paxos", 3, "15s; crash S2; crash S3; 30s; restart S2; 30s", "no request fail, but the cluster was blocked for 30 s.", "enough"},
 		{"a single copy", "kafka steady=true", 3, "10s; crash R2; crash R3; 40s", "is on only 1 of its 3 replicas.", "nothing new"},
-		{"a new lease", "etcd", 5173, "20.9s; partition S3 c2; 14.9s; heal; 4s", "c2's lock(door) succeeded only when retried.", "failed"},
+		{"a new lease", "etcd", 5173, "20.9s; partition S3 c2; 14.9s; heal; 4s", "c2's lock(door) needed a retry.", "failed"},
 		{"one of several reads", "raft", 6177, "24.6s; crash c1; 24.4s", "c1's 3rd read() got no result.", "retried"},
 		{"a late answer", "zookeeper", 8812, "12s; crash p1; 20s; restart p1; 10s", "unlock() returned no-node instead of deleted.", "longer"},
 		{"a hazard", "paxos -persist-vote", 41, "20s; crash A1; crash A2; 5s; restart A1; restart A2", "survives only on A3", "faults, the"},

@@ -405,7 +405,7 @@ func (x experiment) expectReason(t *testing.T, run *session.Session, summaries .
 
 func TestOracleRejectsAWrongOverwriterAndAnUnnamedLevel(t *testing.T) {
 	for name, falsehood := range map[string]string{
-		"a fast clock lets a write beat a later one":                "eggs was acknowledged, but a concurrent write overwrote it.",
+		"a fast clock lets a write beat a later one":                "eggs was acknowledged, but lost to a concurrent write.",
 		"both sides of a partition write, and the last writer wins": "milk lost to an earlier write with a higher timestamp.",
 		"Cassandra fails at QUORUM, and succeeds at ONE":            "New requests for cart can reach a quorum via A, B or D.",
 	} {

@@ -113,7 +113,7 @@ func TestRunWithoutResultOrFaultHasNoClosing(t *testing.T) {
 func TestClosingHasNoCauseIfTheComparisonOmitsAFault(t *testing.T) {
 	testenv.NeedLong(t, "it records and replays a long run")
 	_, got := animate(t, record(t, "quorum", "", "crash dev2", "call c1 get door via dev2", "+3s", "restart dev2", "+6m", "crash dev3"))
-	if !strings.HasPrefix(got, "c1's get(door) succeeded only when retried. Faults: B crashed and restarted; C crashed.") || !strings.Contains(got, "c1 get door, ⊘") {
+	if !strings.HasPrefix(got, "c1's get(door) needed a retry. Faults: B crashed and restarted; C crashed.") || !strings.Contains(got, "c1 get door, ⊘") {
 		t.Errorf("got the closing %q, want both faults, and the failure in its text and its picture", got)
 	}
 }

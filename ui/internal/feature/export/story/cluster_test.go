@@ -145,7 +145,7 @@ func TestClosingDoesNotMislead(t *testing.T) {
 		},
 		"one reason for many failures": {
 			"quorum", 9, "10s; crash dev2; crash dev3; 60s; restart dev2; restart dev3; 20s",
-			"when retried. Cause: B and C crashed and restarted. The cluster was blocked for 60 s. At step 13 the reason was “Only A is up, and W = 2”.",
+			"needed a retry. Cause: B and C crashed and restarted. The cluster was blocked for 60 s. At step 13 the reason was “Only A is up, and W = 2”.",
 			". B crashed before",
 		},
 		"a failure before an outage": {
@@ -174,7 +174,7 @@ func TestClosingDoesNotMislead(t *testing.T) {
 			"kafka", 602, "12s; crash R2; 25s; crash R1 lose=disk; restart R2; 20s; restart R1; 40s", "lacks the acknowledged bun at offset 3 (as of step 122).", "✓",
 		},
 		"a write that no property protects": {
-			"quorum versions=lww", 4, "clients off; call c1 put menu ramen via dev1; call c2 put menu tacos via dev2; 15s", "✗ ramen was acknowledged, but a concurrent write overwrote it.", "✓",
+			"quorum versions=lww", 4, "clients off; call c1 put menu ramen via dev1; call c2 put menu tacos via dev2; 15s", "✗ ramen was acknowledged, but lost to a concurrent write.", "✓",
 		},
 		"a lost write under another key": {
 			"quorum versions=lww", 4, "clients off; call c1 put menu ramen via dev1; call c2 put menu tacos via dev2; 15s; call c1 put cake lemon via dev3; 8s",
@@ -453,7 +453,7 @@ func TestVerdictOnAStoreTellsOfALaterRetry(t *testing.T) {
 	testenv.NeedLong(t, "it records and replays a long run")
 	s := startCluster(t, "riak", 3)
 	disturb(t, s, "crash dev5; 30s")
-	expectText(t, closeAndCheck(t, s), "c2's get(lunch) succeeded only when retried.", "waiting")
+	expectText(t, closeAndCheck(t, s), "c2's get(lunch) needed a retry.", "waiting")
 }
 
 func TestPictureOfAStaleReadIsAboutThatRead(t *testing.T) {

@@ -87,7 +87,7 @@ func TestLostDiskIsNoCauseOfAnEarlierOverwrite(t *testing.T) {
 	const overwrite = "you call c1 put k milk via dev1\nyou call c2 put k pea via dev2\nuntil flight() == 0\n"
 	for _, node := range []string{"dev1", "dev2", "dev3"} {
 		_, closing := animate(t, writtenFor(t, "quorum", "params: {versions: lww}\n", overwrite+"you crash "+node+" lose=disk\n"))
-		expectText(t, closing, "was acknowledged, but a concurrent write overwrote it.", "is lost")
+		expectText(t, closing, "was acknowledged, but lost to a concurrent write.", "is lost")
 	}
 }
 

@@ -17,7 +17,7 @@ import (
 
 func storeClaims() []claim {
 	return []claim{
-		{`(\w+) was acknowledged, but a concurrent write overwrote it\.`, func(o *oracle, m []string) bool {
+		{`(\w+) was acknowledged, but lost to a concurrent write\.`, func(o *oracle, m []string) bool {
 			return o.hasOverwriter(m[1], func(winner, loser *engine.Op) bool {
 				return !winner.HappensBefore(loser) && !loser.HappensBefore(winner) && o.findTimestamp(winner) >= o.findTimestamp(loser)
 			})

@@ -409,8 +409,8 @@ func requestClaims() []claim {
 		{`No request has been made\.`, func(o *oracle, _ []string) bool { return len(o.w.History().Ops()) == 0 }},
 		{`No request has ended yet\.`, func(o *oracle, _ []string) bool { return o.w.History().Last() == nil && o.w.History().Len() > 0 }},
 		{`(\d+) requests? succeeded\.`, func(o *oracle, m []string) bool { return number(m[1]) == len(o.listOps("", engine.OK)) }},
-		{requests + ` (failed|got no result|failed or got no result)(?:, (.+))?\.`, (*oracle).hasFailures},
-		{requests + ` succeeded only when retried\.`, func(o *oracle, m []string) bool {
+		{requests + ` (failed|got no result|did not succeed)(?:, (.+))?\.`, (*oracle).hasFailures},
+		{requests + ` needed a retry\.`, func(o *oracle, m []string) bool {
 			return len(o.listFailures()) > number(m[2]) && slices.ContainsFunc(o.listOps(m[1], engine.Failed, engine.Unknown), o.isRetried)
 		}},
 		{requests + ` (?:(?:is|are) still waiting|ha(?:s|ve) not succeeded yet)(?:, (.+))?\.`, func(o *oracle, m []string) bool {
@@ -699,11 +699,11 @@ func (o *oracle) listCitedHeads() (heads []string) {
 	}
 
 	for pattern, head := range map[string]string{
-		`(\w+)'s (?:\d+\w\w )?(get|delete)\(`:                `$1 $2`,
-		`(\w+)'s put\(\w+, (\w{1,3})`:                        `$1 put $2|$2\S* +$1 via`, // a column, or a box in a graph of versions
-		`(\w+)'s (\w+)\([^)]+\) succeeded only when retried`: `$1 $2.+$1 $2`,
-		`(?:\)|at \w+) returned (\w{1,3})`:                   `→ (\S+, )*$1`,
-		`is still waiting`:                                   `waits`,
+		`(\w+)'s (?:\d+\w\w )?(get|delete)\(`:   `$1 $2`,
+		`(\w+)'s put\(\w+, (\w{1,3})`:           `$1 put $2|$2\S* +$1 via`, // a column, or a box in a graph of versions
+		`(\w+)'s (\w+)\([^)]+\) needed a retry`: `$1 $2.+$1 $2`,
+		`(?:\)|at \w+) returned (\w{1,3})`:      `→ (\S+, )*$1`,
+		`is still waiting`:                      `waits`,
 	} {
 		citation := regexp.MustCompile(pattern)
 		if text := citation.FindString(o.closing.Headline); text != "" {
@@ -752,7 +752,7 @@ func (o *oracle) check(t *testing.T) {
 		"a blocked request": c.Ink == canvas.Good && (hasBlockage(o.w) || !o.finishesOpenRequests()),
 		"a stuck request":   strings.Contains(c.Headline, "took over") && !o.finishesOpenRequests(),
 		"a blockage":        !isRed && hasBlockage(o.w) && !strings.Contains(c.Headline, "is blocked"),
-		"a failure":         !isFull && len(o.listFailures()) > 0 && !regexp.MustCompile(`(\)|\d more|requests?|at \w+) (failed|got no result|ha\w+ not succeeded|succeeded only)`).MatchString(whole),
+		"a failure":         !isFull && len(o.listFailures()) > 0 && !regexp.MustCompile(`(\)|\d more|requests?|at \w+) (failed|got no result|ha\w+ not succeeded|did not succeed|needed a retry)`).MatchString(whole),
 		"a lost entry":      hasClients(o.w.System()) && slices.ContainsFunc(o.listDiscardedValues(), isLost),
 		"a second holder":   violations == nil && o.hasSecondHolder() && !strings.Contains(c.Headline, "wrongly"),
 	} {

@@ -46,7 +46,7 @@ func TestEarlierPictureHasNoWaitForTheRequestThatFailed(t *testing.T) {
 	disturb(t, s, "clients off; 10s; crash OLD; call c1 append plum via OLD; 20s; call c1 append plum via NEW; 10s")
 
 	_, c, _ := Animate(replayOf(t, recordingOf(t, s)), false)
-	expectText(t, joinSentences(c.Headline, c.Text()), "append(plum) succeeded only when retried", "waiting")
+	expectText(t, joinSentences(c.Headline, c.Text()), "append(plum) needed a retry", "waiting")
 	if c.Earlier != nil {
 		t.Errorf("got a picture of step %d, at which the request waits, want the last step", c.Earlier.Step)
 	}
