@@ -23,10 +23,26 @@ func (s Summary) Shorten(st Statement) (brief Statement, fate string) {
 	case f.Kind == Retried && s.Chosen == nil && !f.Request.MayBeSeveral():
 		st.Clause = NameRequest(s.End.State(), CallOf(f.Request[0])) + neededRetry
 	case f.Kind != Retried && suffix != "" && !isSurprise:
-		st.Clause = strings.TrimSuffix(st.Clause, suffix)
-		fate = newNamedStatement(all, f.Write.Value+" "+f.Write.Predicate).Sentence()
+		return cutFate(st, suffix)
 	}
-	return st, fate
+	return st, ""
+}
+
+// ShortenGroup returns a statement about several requests without the fate of the first one's value, and a sentence with that
+// fate, or "". The count stays, and so do values that are lost. The caller must have room for the sentence.
+func (s Summary) ShortenGroup(st Statement) (brief Statement, fate string) {
+	all, f := st.Findings, st.Findings[0]
+	if len(all) == 1 || f.Kind != Failed || rankFate(f) == lostRank || s.wordFates(all) == "" {
+		return st, ""
+	}
+	return cutFate(st, s.wordFates(all))
+}
+
+// cutFate makes a sentence of the suffix of a statement that tells the fate of its first value.
+func cutFate(st Statement, suffix string) (brief Statement, fate string) {
+	write := st.Findings[0].Write
+	st.Clause = strings.TrimSuffix(st.Clause, suffix)
+	return st, newNamedStatement(st.Findings, write.Value+" "+write.Predicate).Sentence()
 }
 
 // MentionViolation returns the sentence with which a headline adds a violation to another finding. A wrong answer is short, and

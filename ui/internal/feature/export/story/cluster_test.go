@@ -257,6 +257,17 @@ func TestClosingDoesNotMislead(t *testing.T) {
 	}
 }
 
+func TestHeadlineOfAGroupLeavesAStoredValueToTheFirstRowOfReasons(t *testing.T) {
+	x := experiment{config: "quorum w=3", seed: 9, lines: "crash dev3; c1 put bag oak via dev1; play 15; c2 put hat elm via dev1; play 15"}
+	s := x.perform(t)
+	closeAndCheck(t, s)
+
+	const width, rows = 76, 3
+	c := Close(openAtEnd(t, s))
+	expectText(t, c.Headline, "c1's put(bag, oak) and 1 more got no result.", "replicas")
+	expectText(t, strings.Join(c.Lines(width, rows), " "), "oak reached 2 of 3 replicas.", "no result")
+}
+
 func TestOutagesLeaveARowForTheTakeover(t *testing.T) {
 	testenv.NeedLong(t, "it records and replays a long run")
 	s := startCluster(t, "multi-paxos", 3)

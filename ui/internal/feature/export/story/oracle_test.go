@@ -348,6 +348,9 @@ const (
 func choiceClaims() []claim {
 	return []claim{
 		{`(★ )?(\w+) is chosen(?:(?:, but|;) (.+)|\.)`, func(o *oracle, m []string) bool {
+			if hasClients(o.w.System()) { // a log chooses many values
+				return m[1]+m[3] == "" && o.hasLeadingFate("but "+m[2]+" is chosen")
+			}
 			return slices.Equal(listChosen(o.w), m[2:3]) && (m[3] == "" || o.isTrue(m[3]))
 		}},
 		{`(.+) ha(?:s|ve) not learned the value\.`, func(o *oracle, m []string) bool {
@@ -418,8 +421,10 @@ func requestClaims() []claim {
 			return len(open) == 1 && len(o.w.History().AllPending()) > number(m[2]) && (m[3] == "" || o.hasSequel(open[0], m[3]))
 		}},
 		{`(\w+) ((?:is (?:on no|still possible|only in)|has (?:no|\d+) cop).*)\.`, func(o *oracle, m []string) bool {
-			request := o.closing.Lead.Findings[0].Request
-			return request != nil && o.hasSequel(request.Last(), "and "+m[1]+" "+m[2])
+			return o.hasLeadingFate("and " + m[1] + " " + m[2])
+		}},
+		{`(\w+ (?:is committed|(?:reached|is left on|is a sibling on|is on) \d+ of .+))\.`, func(o *oracle, m []string) bool {
+			return o.hasLeadingFate("but " + m[1])
 		}},
 		{`A later read returned (\w+)\.`, func(o *oracle, m []string) bool {
 			write := o.closing.Statements[0].Findings[0].Request[0]
@@ -478,6 +483,12 @@ func (o *oracle) hasFailures(m []string) bool {
 	return len(o.listFailures()) > number(m[2]) && slices.ContainsFunc(o.listOps(m[1], outcomes...), func(op *engine.Op) bool {
 		return o.isRetried(op) == isRecovery && (m[4] == "" || o.hasSequel(op, m[4]))
 	})
+}
+
+// hasLeadingFate is hasSequel for the request that the headline names.
+func (o *oracle) hasLeadingFate(words string) bool {
+	request := o.closing.Lead.Findings[0].Request
+	return request != nil && o.hasSequel(request.Last(), words)
 }
 
 // hasSequel checks the words that follow the failure of op.
