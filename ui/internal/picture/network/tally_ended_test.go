@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"synod/engine"
 	"synod/internal/testenv"
 	"synod/ui/internal/picture/network"
 )
@@ -40,6 +41,19 @@ func TestWireThatAWorkingLinkSharesIsNotDashed(t *testing.T) {
 	screen := paint(r.net.Layout(v, 100, 26), false).String()
 	wantText(t, screen, "╌ Prepare 1.P1")
 	wantNoText(t, screen, "│╌┼", "│╌┤")
+}
+
+func TestArrivalIsNotDashedByAMessageToACrashedNode(t *testing.T) {
+	r := play(t, "protocol: multi-paxos\nmenu: {crashes: any}", "fire S1 lead", "deliver S1>A2 prepare", "deliver A2>S1 promise",
+		"call c1 put fruit pear", "deliver c1>S1", "crash S3", "deliver S1>A2 accept", "deliver A2>S1 accepted")
+	v := r.view()
+	v.Before = r.last.Parent.World // the Decide to S3 is new, so its link is lit
+	v.NumberedChoices = []engine.Choice{{}, parseChoice(t, "deliver S1>S2 decide")}
+	v.InTurn = v.NumberedChoices
+	pic := r.net.Layout(v, 80, 17)
+	wantText(t, linesOf(pic, "S1"), "━ S2's Accepted slot 1 ▸")
+	wantText(t, linesOf(pic, "S2"), "2 Decide")
+	wantText(t, linesOf(r.net.Layout(v, 120, 28), "S3"), "╰╌")
 }
 
 func TestCutWireStaysDashedUnderAFilledLabel(t *testing.T) {

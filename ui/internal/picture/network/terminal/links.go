@@ -147,7 +147,10 @@ func (p *linkPainter) addArms(x, y int, arms network.Arms) {
 	case !isTrunk && arms == vertical && cell.arms&^vertical != 0:
 		return
 	}
-	cell.works = !p.link.Broken || (cell.works && cell.trunk == p.trunk && !isTrunk) // a row's link may be cut one way
+
+	// A wire that a working link shares stays solid. Only a choice dashes it, since a row's link may be cut one way.
+	isChosenInRow := isTrunk && p.link.Style == network.Select
+	cell.works = !p.link.Broken || (cell.works && cell.trunk == p.trunk && !isChosenInRow)
 	cell.arms, cell.trunk = arms, p.trunk
 	text := lightLines[arms]
 	switch {
