@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"synod/presets"
 	"synod/ui/internal/picture/network"
 )
 
@@ -36,6 +37,15 @@ func TestFinishedTallyIsNoHiddenField(t *testing.T) {
 	if card := cardOf(pic, "dev1"); card.Hidden != 0 {
 		t.Errorf("hidden fields = %d, want 0:\n%s", card.Hidden, paint(pic, false))
 	}
+}
+
+func TestCountOfHiddenFieldsDoesNotRunIntoARole(t *testing.T) {
+	scenario, _ := presets.Find("notfound-races")
+	r := playScript(t, scenario.Script)
+	pic := r.net.Layout(&network.View{At: r.points[18]}, 80, 16)
+
+	lines := linesOf(pic, "dev1")
+	wantText(t, lines, "…1 field", "  not a replica")
 }
 
 func TestReadThatMissesAConcurrentPutShowsNoOverlap(t *testing.T) {
