@@ -143,8 +143,8 @@ func TestTurnKeyAnswersWhereNoMessageHasANumber(t *testing.T) {
 
 func TestHintsNameTheTurnTheLearnerAndAWaitingRequest(t *testing.T) {
 	byHand(t, "paxos", "n 1 enter n 2 enter", func(p *program) {
-		p.expect("1-3 deliver P2's", "0 number P1's messages", "tab ")
-		p.press("7").expect("No message of P2 has the number 7. 0 numbers P1's messages.")
+		p.expect("1-3 deliver P2's messages", "0 switch to P1", "tab ")
+		p.press("7").expect("No message of P2 has the number 7. 0 switches to P1's messages.")
 		p.press("1", "2", "1", "2", "1").expect("6 to L1", "tab ")
 	})
 	byHand(t, "quorum", "n 1 enter n 2 enter 1 2 2 1", func(p *program) {

@@ -220,8 +220,9 @@ func (f *frame) listHandHints() (wordings [][]keymap.Hint) {
 	}
 
 	if hand.NextOwner != "" {
-		owners, pass := "deliver "+hand.Owner+"'s", "number "+hand.NextOwner+"'s"
-		wordings = append(wordings, format(owners, learners, pass+" messages"), format(owners, learners, pass),
+		pass := "switch to " + hand.NextOwner
+		wordings = append(wordings,
+			format("deliver "+hand.Owner+"'s messages", learners, pass), format("deliver for "+hand.Owner, learners, pass),
 			format("deliver", learners, pass), format("deliver", nil, pass))
 	}
 	return append(wordings, format("deliver", learners, ""), format("deliver", nil, ""))

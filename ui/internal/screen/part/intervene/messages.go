@@ -80,7 +80,7 @@ func (s Situation) newMessagePicker(q messageQuestion, hand Hand, initial engine
 		}
 		pass := Offer{Key: s.firstKey("other turn"), Action: nextTurn()}
 		if len(unnumbered) > 0 { // otherwise nobody needs to know the key
-			pass.Text = "number " + hand.NextOwner + "'s"
+			pass.Text = "switch to " + hand.NextOwner
 		}
 		return append(offers, pass)
 	}
