@@ -130,10 +130,15 @@ func (s *side) endingOf(key requestKey) ending {
 		e.write = recap.TraceWrite(s.Point, e.op)
 	}
 
+	e.result = s.resultOf(e.op)
+	return e
+}
+
+// resultOf returns the final result of op on this side of a comparison.
+func (s *side) resultOf(op *engine.Op) result {
 	end := s.Fork
 	end.Clients = false // a further request would not help this one
-	e.result = finalResult(&end, e.op)
-	return e
+	return finalResult(&end, op)
 }
 
 // violatedAt returns the IDs of the guarantees that are violated at p for good, the most important first.

@@ -58,7 +58,7 @@ func wantVerdict(t *testing.T, s *session.Session, worst recap.Kind, texts ...st
 	t.Helper()
 	c := s.Inquiry.CompareWithoutFaults()
 	got, kind := c.Headline+" "+c.Reason+" "+c.Scope, noFinding
-	if c.Findings != nil {
+	if len(c.Findings) > 0 {
 		kind = c.Findings[0].Kind
 	}
 	if kind != worst || slices.ContainsFunc(texts, func(text string) bool { return !strings.Contains(got, text) }) {

@@ -176,3 +176,12 @@ func TestSurvivedFaultAndDelayGetTheirReasons(t *testing.T) {
 		}
 	}
 }
+
+// The script ends before P1 has an answer, and A1 and A2 have promised a higher ballot anyway.
+func TestFaultIsNotBlamedForARequestThatWaitsInBothRuns(t *testing.T) {
+	s := openScenario(t, "late-vote", "11")
+	do(t, s, "crash A1")
+	wantVerdict(t, s, noFinding, "Either way, pear is chosen. Your crash changed no answer so far.")
+	playOut(s)
+	wantVerdict(t, s, noFinding, "Either way, pear is chosen. Your crash changed no answer so far.")
+}
