@@ -185,3 +185,16 @@ func TestFaultIsNotBlamedForARequestThatWaitsInBothRuns(t *testing.T) {
 	playOut(s)
 	wantVerdict(t, s, noFinding, "Either way, pear is chosen. Your crash changed no answer so far.")
 }
+
+func TestAdoptionInAScenarioIsExplained(t *testing.T) {
+	for _, c := range []struct{ name, scenario, at, fault string }{
+		{"it prevents a violation", "stale-promises", "9", "crash A3"},
+		{"both runs have it", "mit-commit-point", "8", "crash A1"},
+	} {
+		s := openScenario(t, c.scenario, c.at)
+		do(t, s, c.fault)
+		if got := s.Inquiry.CompareWithoutFaults(); !strings.Contains(got.Reason, "adopted it") {
+			t.Errorf("%s: got %q with the reason %q, want the adoption", c.name, got.Headline, got.Reason)
+		}
+	}
+}
