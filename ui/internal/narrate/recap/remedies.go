@@ -35,9 +35,12 @@ type remedy struct {
 	why  engine.Why
 }
 
-// quote returns the first sentence of the rule's caption, with the step.
-func (r remedy) quote() string {
+// quote returns the first sentence of a remedy's caption, with the step if the reader can go there.
+func (s Summary) quote(r remedy) string {
 	caption, _ := prose.CutSentence(explain.CaptionRule(r.step, r.why))
+	if s.LastShown != nil && r.at.Step > s.LastShown.Step {
+		return JoinSentences(caption)
+	}
 	return strings.TrimSuffix(caption, ".") + " (step " + narrate.FormatCount(r.at.Step) + ")."
 }
 
@@ -69,7 +72,7 @@ func (s Summary) describeRemedies() string {
 	var rules, sentences []string
 	for r := range s.findRemedies {
 		if !slices.Contains(rules, r.why.Rule) {
-			rules, sentences = append(rules, r.why.Rule), append(sentences, r.quote())
+			rules, sentences = append(rules, r.why.Rule), append(sentences, s.quote(r))
 		}
 		if len(sentences) == maxRemedies {
 			break
@@ -87,9 +90,9 @@ func (s Summary) explainRedelivery(f Finding) string {
 		case !slices.Contains(r.why.Args, f.Subject):
 			previous = &r
 		case previous != nil && previous.why.Rule != r.why.Rule:
-			return JoinSentences(previous.quote(), r.quote())
+			return JoinSentences(s.quote(*previous), s.quote(r))
 		default:
-			return r.quote()
+			return s.quote(r)
 		}
 	}
 	return ""

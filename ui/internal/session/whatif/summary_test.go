@@ -198,3 +198,10 @@ func TestAdoptionInAScenarioIsExplained(t *testing.T) {
 		}
 	}
 }
+
+func TestRemedyBeyondTheUsersRunHasNoStepNumber(t *testing.T) {
+	s := openScenario(t, "deleted-comes-back", "9")
+	do(t, s, "crash A")
+	playOut(s) // the what-if ends with the read, and only the comparison plays on
+	wantVerdict(t, s, noFinding, "Read repair: B now holds mint instead of nothing. ")
+}
