@@ -55,8 +55,8 @@ type editRetaker struct {
 	trim       rundoc.Trim // the session's, after the recording's last edit of the trim so far
 	hasNewTrim bool        // the script's file has got another trim since
 
-	hasNewMarks bool          // likewise
-	oldMarks    map[mark]bool // those of the script's at the time that have been passed
+	newMarks map[string]bool // the names that the script's file has added or moved since
+	oldMarks map[mark]bool   // those of the script's at the time that have been passed
 }
 
 // mark is the name of a point.
@@ -77,8 +77,8 @@ func newEditRetaker(s *Session, recording *script.Script, names *script.Names) *
 		trim:       s.History.Doc().TrimEvenIfResting(),
 		hasNewTrim: recfile.HasFileSteps(recording) && !recfile.IsFileTrim(recording, s.History.Opened().Head()),
 
-		hasNewMarks: s.hasEditableFile() && recfile.FindFileDigests(recording).Marks != recfile.DigestFile(s.Script).Marks,
-		oldMarks:    map[mark]bool{},
+		newMarks: recfile.FindNewMarks(recording, s.Script),
+		oldMarks: map[mark]bool{},
 	}
 }
 
@@ -206,7 +206,7 @@ func (r *editRetaker) retakeMark(e script.Entry, isUnsaved, isOwnPoint bool) {
 
 	switch rival, hasRival := r.findNewRival(own); {
 	case hasRival && !mayBeUnsaved: // the user has moved it since, and has saved that
-	case hasRival && r.hasNewMarks:
+	case hasRival && r.newMarks[rival.name] && r.session.hasEditableFile():
 		r.noteConflict(fmt.Sprintf(msgOtherMark, rival.name, rival.at.Step, own.name), true)
 	default:
 		r.addRemark(e)

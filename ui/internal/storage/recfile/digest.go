@@ -3,7 +3,9 @@ package recfile
 import (
 	"crypto/sha256"
 	"fmt"
+	"maps"
 	"regexp"
+	"slices"
 	"strings"
 
 	"synod/engine/script"
@@ -12,7 +14,7 @@ import (
 // Digests identify those lines of a script's file that a log does not tell from the user's. If they have changed, repeating what
 // the user did may undo that change. A digest is "" if the file has no such line.
 type Digests struct {
-	Marks   string // with their places
+	Marks   string // one digest for each mark with its place, joined
 	Actions string // the lines that IsAction accepts
 }
 
@@ -24,20 +26,39 @@ func IsAction(e script.Entry) bool {
 
 // DigestFile returns the digests of a script's file.
 func DigestFile(file *script.Script) Digests {
-	var marks, actions []string
-	moves := 0
+	var actions []string
+	for _, e := range file.Entries {
+		if IsAction(e) {
+			actions = append(actions, formatBare(e))
+		}
+	}
+
+	const maxMarks = 100 // so that they fit a line; any others count as new
+	marks := slices.Sorted(maps.Values(digestMarks(file)))
+	return Digests{strings.Join(marks[:min(len(marks), maxMarks)], ""), digestLines(actions)}
+}
+
+// digestMarks returns the digest of each mark and its place, by name.
+func digestMarks(file *script.Script) map[string]string {
+	digests, moves := map[string]string{}, 0
 	for _, e := range file.Entries {
 		if e.Moves() {
 			moves++
 		}
 		if e.Kind == script.Mark {
-			marks = append(marks, fmt.Sprint(moves, e.Text))
-		}
-		if IsAction(e) {
-			actions = append(actions, formatBare(e))
+			digests[e.Text] = digestLines([]string{fmt.Sprint(moves, e.Text)})
 		}
 	}
-	return Digests{digestLines(marks), digestLines(actions)}
+	return digests
+}
+
+// FindNewMarks returns the set of the names that a file has added or moved since a log has recorded its digests.
+func FindNewMarks(log, file *script.Script) map[string]bool {
+	recorded, isNew := FindFileDigests(log).Marks, map[string]bool{}
+	for name, digest := range digestMarks(file) {
+		isNew[name] = !strings.Contains(recorded, digest)
+	}
+	return isNew
 }
 
 func digestLines(lines []string) string {
