@@ -273,6 +273,19 @@ func (r *editRetaker) retakeTrim(e script.Entry) {
 	r.trim = s.History.Doc().TrimEvenIfResting()
 }
 
+// wasAside reports whether entry i is a step of the user's that has left the trim's end in force, as a what-if in a lecture does.
+// Otherwise the log would have an edit of the trim before its next move.
+func (r *editRetaker) wasAside(i int) bool {
+	step, later := r.recording.Entries[i], r.recording.Entries[i+1:]
+	hasEnd := r.session.History.Doc().TrimEvenIfResting().End > 0
+	if step.Kind != script.Choose || !recfile.IsByUser(step) || !hasEnd || r.recording.Head.Encoding < firstEncodingWithRemarks {
+		return false
+	}
+
+	next := slices.IndexFunc(later, func(e script.Entry) bool { return e.Moves() || recfile.IsAppliedTrim(e) })
+	return next < 0 || later[next].Moves()
+}
+
 // retakeHeader repeats the edits of the title, the speed and the pauses, and makes sure that the run ends with the right trim.
 func (r *editRetaker) retakeHeader() {
 	s := r.session
