@@ -211,7 +211,7 @@ func explainLockWait(steps []*timeline.Point) string {
 func (s Summary) explainFailure(f Finding) string {
 	w, op := s.End.State(), f.Request[max(0, slices.IndexFunc(f.Request, isInDoubt))]
 	if op.Outcome == engine.Pending {
-		return cmp.Or(FindObstacle(outlook.Of(w).Waits, op.Client), describeDelayed(w, s.delayed, op))
+		return cmp.Or(FindObstacle(outlook.Of(w).Waits, op.Client), describeDelayed(w, s.delayed, op, " is still delayed"))
 	}
 
 	// Only the steps while the request was open can have doomed it.
@@ -228,10 +228,8 @@ func (s Summary) explainFailure(f Finding) string {
 		return JoinSentences(explainErrorReply(last), describeSender(last))
 	}
 
-	delayedMessage := describeDelayed(last.State(), delay.After(last), op)
-	if delayedMessage != "" { // the user may have released or dropped it since
-		delayedMessage += " when " + NameNode(w, op.Client) + " timed out"
-	}
+	// The user may have released or dropped the message since.
+	delayedMessage := describeDelayed(last.State(), delay.After(last), op, " was still delayed when "+NameNode(w, op.Client)+" timed out")
 	return cmp.Or(explainSilence(open, op), delayedMessage, describeLackOfQuorum(last.Parent.State(), op, f.Write), describeCutServer(open, op))
 }
 
@@ -362,21 +360,32 @@ func isHandedOn(w *engine.World, server engine.NodeID, request *engine.Message) 
 	})
 }
 
-// findDelayed returns a delayed message of op that is to or from its client, or nil.
+// findDelayed returns a delayed message to or from the client of op that belongs to op, or holds up one that does. It may return nil.
 func findDelayed(w *engine.World, delayed delay.Set, op *engine.Op) *engine.Message {
 	for _, m := range delayed.In(w) {
 		isAboutOp := m.Key == op.ID || !w.System().Role(op.Client).Client // a proposer's messages name only ballots
-		if isAboutOp && (m.From == op.Client || m.To == op.Client) {
+		if (m.From == op.Client || m.To == op.Client) && (isAboutOp || holdsUp(w, m, op)) {
 			return m
 		}
 	}
 	return nil
 }
 
-// describeDelayed returns a sentence about the result of findDelayed, or "".
-func describeDelayed(w *engine.World, delayed delay.Set, op *engine.Op) string {
+// holdsUp reports whether a message of op waits behind m on a FIFO link.
+func holdsUp(w *engine.World, m *engine.Message, op *engine.Op) bool {
+	if w.System().Config().Network != engine.Fifo {
+		return false
+	}
+
+	flight := w.Flight()
+	behind := flight[1+slices.IndexFunc(flight, func(e engine.Envelope) bool { return e.Message == m }):]
+	return slices.ContainsFunc(behind, func(e engine.Envelope) bool { return e.From == m.From && e.To == m.To && e.Key == op.ID })
+}
+
+// describeDelayed returns the name of the result of findDelayed with a predicate, or "".
+func describeDelayed(w *engine.World, delayed delay.Set, op *engine.Op, predicate string) string {
 	if m := findDelayed(w, delayed, op); m != nil {
-		return explain.NameMessage(w, m.Choice(engine.DeliverMsg)) + " was still delayed"
+		return explain.NameMessage(w, m.Choice(engine.DeliverMsg)) + predicate
 	}
 	return ""
 }

@@ -89,7 +89,8 @@ func (s *side) isStalledInLine() bool {
 			return false
 		}
 		if len(s.inputs) > 0 {
-			return s.inputs[0].isAutomatic && s.inputs[0].choice.From == op.Client
+			next := s.inputs[0]
+			return next.choice.Verb == engine.CallOp && next.choice.From == op.Client && (next.isAutomatic || x.pastConditions.Clients)
 		}
 		return x.pastConditions.Clients && x.userSide.endingOf(r.key).state == succeeded
 	}

@@ -169,6 +169,32 @@ func TestRequestThatItsClientKeepsRepeatingHasNotFailed(t *testing.T) {
 	}
 }
 
+func TestRareTrialsBreakNoLaw(t *testing.T) {
+	for name, row := range map[string]struct {
+		cluster, mode string
+		n             uint64
+	}{
+		"a read loses a race that it mostly wins":  {"quorum", typed, 8007},
+		"a request waits behind a delayed message": {"pmmc", automatic, 8018},
+		"a request is typed for a client in line":  {"etcd", mixed, 8027},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if row.mode != typed {
+				testenv.NeedLong(t, "law 1 samples long runs")
+			}
+			tr, s := playTrial(t, row.cluster, row.mode, row.n)
+			c := s.Inquiry.CompareWithoutFaults()
+			broken := judgeSummaries(t, s, c)
+			maps.Copy(broken, judge(t, tr, c))
+			for law, evidence := range broken {
+				if strings.HasPrefix(law, "law") {
+					t.Errorf("got %q, which breaks %s: %s\n%s", c.Headline, law, evidence, tr)
+				}
+			}
+		})
+	}
+}
+
 func TestSecondReadIsAGhostOnlyRightAfterTheFirst(t *testing.T) {
 	usual := findUsualSymptoms(t, "etcd") // a client reads after one unlock in four
 	if !usual["twice: get"] || usual["twice in a row: get"] {
@@ -452,7 +478,7 @@ func findSame(real, side *timeline.Point, id string) (inReal, inSide *engine.Op)
 // contradict returns the answer that real runs with some faults give to a side's request, if none gives the side's.
 // The variations rule out races. Automatic clients have none, since they would ask for other things.
 func (tr *trial) contradict(real realRuns, side *timeline.Point, id string) (realAnswer string) {
-	for variation := range uint64(lastVariation + 1) {
+	for variation := range uint64(variations) {
 		end := real(variation)
 		if end == nil {
 			return realAnswer

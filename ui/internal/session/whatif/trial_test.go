@@ -107,17 +107,18 @@ func (m move) perform(s *session.Session) bool {
 	return s.Timeline.Cursor() != before
 }
 
-const lastVariation = 4
+// variations is how many real runs may be tried for an answer. All of them miss one that has a chance of a third once in 3,000 times.
+const variations, leaderVariation = 20, 4
 
 // repeat returns a real run with only some faults, or nil if one of them is impossible there. Each variation
-// draws other latencies from the first fault on. In the last one, the user never has to search for the leader.
+// draws other latencies from the first fault on. In leaderVariation, the user never has to search for the leader.
 func (tr *trial) repeat(t *testing.T, hasFault func(int) bool, variation uint64, playsOn time.Duration) *timeline.Point {
 	s := tr.begin(t)
 	for _, m := range tr.moves {
 		if m.fault > 0 {
 			s.Sim.Seed = tr.seed + variation
 		}
-		if _, server := m.choice.SplitVia(); variation == lastVariation && server != "" {
+		if _, server := m.choice.SplitVia(); variation == leaderVariation && server != "" {
 			m.isForLeader = true
 		}
 		if (m.fault == 0 || hasFault(m.fault)) && !m.perform(s) && m.fault > 0 && m.choice.Verb != engine.HealLink {
