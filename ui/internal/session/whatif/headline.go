@@ -206,8 +206,11 @@ func (p *runPair) findUndecided() *requestResults {
 func (p *runPair) judgeAnswers(words wording) recap.Statement {
 	isOpen := func(r requestResults) bool { return !r.isFinished() }
 	isOtherAnswer := func(r requestResults) bool {
-		return r.endsDifferently() && (r.baseline.state == succeeded || r.changed.state == succeeded) && !p.returnsData(r)
+		states := []resultState{r.baseline.state, r.changed.state}
+		return r.endsDifferently() && slices.Contains(states, succeeded) && !slices.Contains(states, neverSent) && !p.returnsData(r)
 	}
+	unsent := p.firstRequest(func(r requestResults) bool { return r.changed.state == neverSent && r.baseline.state != neverSent })
+
 	switch open := p.findUndecided(); {
 	case len(p.changed.requests) == 0 && p.with.Chosen == nil:
 		return recap.NewStatement(recap.Undecided, words.subject+" affected no request yet")
@@ -217,6 +220,8 @@ func (p *runPair) judgeAnswers(words wording) recap.Statement {
 		return st
 	case p.firstRequest(isOtherAnswer) != nil:
 		return recap.NewStatement(recap.Success, words.subject+" changed some answers without a failure")
+	case unsent != nil:
+		return recap.NewStatement(recap.Success, words.subject+" kept "+recap.NameRequest(p.changed.World(), unsent.call)+" from being sent")
 	case p.hasOtherAnswer():
 		return recap.NewStatement(recap.Success, words.subject+" made no request fail")
 	case p.firstRequest(isOpen) != nil:

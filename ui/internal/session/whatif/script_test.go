@@ -66,6 +66,19 @@ func wantVerdict(t *testing.T, s *session.Session, worst recap.Kind, texts ...st
 	}
 }
 
+func TestRequestThatWasNeverSentIsNoChangedAnswer(t *testing.T) {
+	for _, row := range []struct{ scenario, client, request string }{
+		{"log-basic", "c1", "c1's put(fruit, pear)"},
+		{"mit-commit-point", "P3", "P3's propose(Z)"},
+	} {
+		s := openScenario(t, row.scenario, "a3")
+		do(t, s, "crash "+row.client)
+		if got := s.Inquiry.CompareWithoutFaults().Headline; !strings.Contains(got, row.request) || strings.Contains(got, "answers") {
+			t.Errorf("%s: got %q, want it to name %s, and no changed answer", row.scenario, got, row.request)
+		}
+	}
+}
+
 func TestComparisonNamesAScriptedCrashThatTheUserHasForestalled(t *testing.T) {
 	s := openScenario(t, "raft-basic", "a8")
 	s.ToggleCrash("S1")
