@@ -274,6 +274,11 @@ var catalogue = []experiment{
 		first: recap.Violation, value: "ACK-DURABLE", says: "a lost write",
 	},
 	{
+		name: "a consumer's ack is dropped, and many requests follow", config: "rabbitmq", seed: 41,
+		lines: "clients on; play 14; drop c3>S1; play 40",
+		first: recap.Redelivery, value: "rice",
+	},
+	{
 		name: "RabbitMQ's leader crashes before a message is consumed", config: "rabbitmq", seed: 1,
 		lines: "play 25; c1 publish job; play 10; crash S3; play 40; c2 consume; play 15; c2 ack; play 10",
 		first: recap.Success, says: "job was delivered to c2",
