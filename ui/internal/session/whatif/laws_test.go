@@ -174,9 +174,10 @@ func TestRareTrialsBreakNoLaw(t *testing.T) {
 		cluster, mode string
 		n             uint64
 	}{
-		"a read loses a race that it mostly wins":  {"quorum", typed, 8007},
-		"a request waits behind a delayed message": {"pmmc", automatic, 8018},
-		"a request is typed for a client in line":  {"etcd", mixed, 8027},
+		"a read loses a race that it mostly wins":      {"quorum", typed, 8007},
+		"a request waits behind a delayed message":     {"pmmc", automatic, 8018},
+		"a client resends while a decision is delayed": {"pmmc", automatic, 9110},
+		"a request is typed for a client in line":      {"etcd", mixed, 8027},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if row.mode != typed {
