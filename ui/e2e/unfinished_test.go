@@ -32,6 +32,10 @@ func TestSkippedExerciseIsPointedOut(t *testing.T) {
 	r.waitForValue(noteInList("L1"), "Go on · exercise open")
 	r.tapElement(`document.querySelector(".last")`)
 	r.waitForCardText("no step yet")
+
+	r.solveFirstExercise("L1")
+	r.tapText("All lessons")
+	r.waitForValue(noteInList("L1"), "✓")
 	r.checkClean()
 }
 
@@ -47,7 +51,7 @@ func TestCourseLeadsThroughARoundAndTicksIt(t *testing.T) {
 	r.tapElement(`document.querySelector(".last")`)
 	r.waitForText("You see only")
 	r.waitForValue(`(globalThis.turn ??= 0, [String(1 + turn++ % 3), "Enter"].forEach(key => synod.key(key, "", false, false, false, false)),
-		storage.isRoundFinished("be-acceptor"))`, "true")
+		storage.hasReachedEnd("be-acceptor"))`, "true")
 	r.open("lessons.html")
 	r.waitForValue(noteInList("be-acceptor")+` + " " + `+noteInList("L4"), "✓ Go on")
 	r.checkClean()

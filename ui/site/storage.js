@@ -34,14 +34,15 @@ const storage = (() => {
 	const removeFile = path => localStorage.removeItem(KEY_PREFIX + path)
 	const newInode = () => Math.floor(Math.random() * 2 ** 50)
 
-	// The progress file has only the lessons. A finished round of Decide has an item, named after its address.
-	const ROUND_PREFIX = "synod round "
-	/** @param {string} address */
-	const isRoundFinished = address => readItem(ROUND_PREFIX + address) !== null
-	/** @param {string} address */
-	const finishRound = address => {
+	// The progress file has no rounds of Decide, and loses a lesson's place to a move in its exercise. So a stop of the course
+	// whose end the student has reached gets an item, named after its address.
+	const END_PREFIX = "synod round "
+	/** @param {string} stop */
+	const hasReachedEnd = stop => readItem(END_PREFIX + stop) !== null
+	/** @param {string} stop @param {boolean} isReached */
+	const setReachedEnd = (stop, isReached) => {
 		try {
-			localStorage.setItem(ROUND_PREFIX + address, "finished")
+			isReached ? localStorage.setItem(END_PREFIX + stop, "finished") : localStorage.removeItem(END_PREFIX + stop)
 		} catch {} // the list then offers it again
 	}
 
@@ -80,7 +81,7 @@ const storage = (() => {
 	}
 
 	return {
-		COURSE_FILE, readItem, listPaths, readFile, writeFile, removeFile, newInode, isRoundFinished, finishRound, mayGrow, findOldRecordings,
+		COURSE_FILE, readItem, listPaths, readFile, writeFile, removeFile, newInode, hasReachedEnd, setReachedEnd, mayGrow, findOldRecordings,
 		deleteOldRecordings,
 	}
 })()
