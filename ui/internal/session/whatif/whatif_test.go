@@ -53,6 +53,7 @@ func TestSentenceNamesTheOutcome(t *testing.T) {
 		{"paxos -adopt-highest-vote", "call P1 propose pear; 9s; call P2 propose fig; crash L1", "Either way, fig and pear are chosen."},
 		{"quorum", "crash C; call c1 put k v via A at ONE", "changed no answer, but v is on only 2 of its 3 replicas."},
 		{"quorum", "crash B; crash C; call c1 put k v via A", "the cluster is blocked. Also, c1's put(k, v) got no result, but v reached 1 of 3 replicas. Only A is up"},
+		{"quorum", "crash B; crash C; call c1 put k v via A", "With your 2 faults, the cluster is blocked."},
 		{"quorum", "call c1 put k v via A; crash A", "got no result. The request to A was lost, because A was down. v is on no replica."},
 		{"quorum r=1 w=1", "crash C; call c1 put k v via A; 5s; restart C; call c2 get k via C", "With your crash, c2's get(k) returned nothing: a stale read."},
 		{"quorum r=1 w=1", "call c1 put k v via A; 1400ms; drop A>B; drop A>C; 5s; call c2 get k via B", "a stale read. Fault 1 is enough"},
