@@ -49,7 +49,7 @@ func newAppPage(t testing.TB) *appPage {
 	t.Cleanup(server.Close)
 	s := &appPage{startBrowser(t), server.URL + "/", t.TempDir()}
 	s.call("Emulation.setDeviceMetricsOverride", map[string]any{"width": 1280, "height": 800, "deviceScaleFactor": 1, "mobile": false})
-	s.call("Browser.setDownloadBehavior", map[string]any{"behavior": "allow", "downloadPath": s.downloads})
+	s.call("Browser.setDownloadBehavior", s.inContext(map[string]any{"behavior": "allow", "downloadPath": s.downloads}))
 	return s
 }
 

@@ -4,29 +4,36 @@ import (
 	"bufio"
 	"encoding/json"
 	"fmt"
-	"maps"
+	"io"
 	"os"
 	"os/exec"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 )
 
-// browser drives one Chromium tab over the DevTools protocol on a pipe, where each JSON message
-// ends with a zero byte.
-type browser struct {
-	t        testing.TB
-	to       *os.File
-	from     *bufio.Reader
-	session  string
-	lastID   *int     // the ID of the last call, shared by all tabs
-	requests []string // the URLs requested so far
-	console  []string // exceptions, dialogs and console output
+// chromium is a headless Chromium process. It speaks the DevTools protocol on a pipe, where each JSON message ends
+// with a zero byte.
+type chromium struct {
+	cmd    *exec.Cmd
+	home   string // the folder of its profile
+	to     *os.File
+	from   *bufio.Reader
+	lastID int // the ID of the last call
 }
 
-// startBrowser starts headless Chromium with an empty profile. Chromium cannot use its sandbox when
-// run as root.
-func startBrowser(t testing.TB) *browser {
+var chromiumFlags = []string{
+	"--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
+	"--disable-component-update", "--disable-sync", "--remote-debugging-pipe",
+
+	// Chromium would prepare pages that no test sees, which takes longer than many a test.
+	"--no-startup-window",
+	"--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,PreloadTopChromeWebUI,SpareRendererForSitePerProcess",
+}
+
+// startChromium starts Chromium with an empty profile. Chromium cannot use its sandbox when run as root.
+func startChromium(t testing.TB) *chromium {
 	t.Helper()
 	path, err := exec.LookPath("chromium")
 	if err != nil {
@@ -40,75 +47,110 @@ func startBrowser(t testing.TB) *browser {
 	if err != nil {
 		t.Fatal(err)
 	}
+	defer theirs.Close()
 	from, answers, err := os.Pipe()
 	if err != nil {
 		t.Fatal(err)
 	}
-	flags := []string{"--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
-		"--disable-component-update", "--disable-sync", "--remote-debugging-pipe", "--user-data-dir=" + home, "about:blank"}
+	defer answers.Close()
+
+	flags := append(slices.Clone(chromiumFlags), "--user-data-dir="+home)
 	if os.Getuid() == 0 {
-		flags = append([]string{"--no-sandbox"}, flags...)
+		flags = append(flags, "--no-sandbox")
 	}
 	cmd := exec.Command(path, flags...)
 	cmd.ExtraFiles = []*os.File{theirs, answers}
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	answers.Close()
-	b := &browser{t: t, to: to, from: bufio.NewReader(from), lastID: new(int)}
-	t.Cleanup(func() {
-		b.session = ""
-		b.call("Browser.close", nil)
-		to.Close()
-		_ = cmd.Wait()
-		for range 50 { // child processes keep writing to the profile for a moment
-			if os.RemoveAll(home) == nil {
-				break
-			}
-			time.Sleep(20 * time.Millisecond)
-		}
-	})
-	b.openTab(nil)
-	return b
+	return &chromium{cmd: cmd, home: home, to: to, from: bufio.NewReader(from)}
 }
 
-// openTab attaches b to a new blank tab. If browserContext is not nil, the tab belongs to that
-// context.
-func (b *browser) openTab(browserContext map[string]any) {
-	b.t.Helper()
-	b.session = ""
-	page := map[string]any{"url": "about:blank"}
-	maps.Copy(page, browserContext)
-	target := b.call("Target.createTarget", page)
-	b.session = b.call("Target.attachToTarget", map[string]any{"targetId": target["targetId"], "flatten": true})["sessionId"].(string)
-	for _, part := range []string{"Page", "Network", "Runtime", "Log"} {
-		b.call(part+".enable", nil)
+// stop ends the process and removes its profile.
+func (c *chromium) stop() {
+	fmt.Fprintf(c.to, `{"id": %d, "method": "Browser.close"}`+"\x00", c.lastID+1)
+	c.to.Close()
+	go io.Copy(io.Discard, c.from) // a full pipe would block it
+	_ = c.cmd.Wait()
+
+	for range 50 { // child processes keep writing to the profile for a moment
+		if os.RemoveAll(c.home) == nil {
+			break
+		}
+		time.Sleep(20 * time.Millisecond)
 	}
 }
 
-// newTab returns another tab that shares b's storage.
+// sharedChromium serves all tests, so those that use it must not be parallel. It is nil until one needs it.
+var sharedChromium *chromium
+
+// browser drives one tab.
+type browser struct {
+	*chromium
+	t        testing.TB
+	context  string // the ID of the tab's browser context, or "" for the profile itself
+	session  string
+	sessions map[string]bool // of this tab and the others of its test
+	requests []string        // the URLs requested so far
+	console  []string        // exceptions, dialogs and console output
+}
+
+// startBrowser returns a blank tab with empty storage and caches. A benchmark gets a process of its own, as on a first visit.
+func startBrowser(t testing.TB) *browser {
+	t.Helper()
+	b := &browser{t: t, sessions: map[string]bool{}}
+	if _, isBenchmark := t.(*testing.B); isBenchmark {
+		b.chromium = startChromium(t)
+		t.Cleanup(b.stop)
+		return b.newTab()
+	}
+
+	if sharedChromium == nil {
+		sharedChromium = startChromium(t)
+	}
+	b.chromium = sharedChromium
+	return b.newIsolatedTab()
+}
+
+// newTab returns a blank tab that shares b's storage.
 func (b *browser) newTab() *browser {
 	b.t.Helper()
 	n := *b
-	n.openTab(nil)
+	n.session = ""
+	target := n.call("Target.createTarget", n.inContext(map[string]any{"url": "about:blank"}))
+	n.session = n.call("Target.attachToTarget", map[string]any{"targetId": target["targetId"], "flatten": true})["sessionId"].(string)
+	n.sessions[n.session] = true
+
+	for _, part := range []string{"Page", "Network", "Runtime", "Log"} {
+		n.call(part+".enable", nil)
+	}
 	return &n
 }
 
-// newIsolatedTab returns a tab in a new browser context, which shares no storage with b.
+// newIsolatedTab returns a tab in a new browser context, which shares no storage with b and ends with the test.
 func (b *browser) newIsolatedTab() *browser {
 	b.t.Helper()
 	n := *b
 	n.session, n.requests, n.console = "", nil, nil
-	n.openTab(n.call("Target.createBrowserContext", nil))
-	return &n
+	n.context = n.call("Target.createBrowserContext", nil)["browserContextId"].(string)
+	n.t.Cleanup(func() { n.call("Target.disposeBrowserContext", n.inContext(map[string]any{})) })
+	return n.newTab()
+}
+
+// inContext adds b's browser context to the parameters of a method, and returns them.
+func (b *browser) inContext(params map[string]any) map[string]any {
+	if b.context != "" {
+		params["browserContextId"] = b.context
+	}
+	return params
 }
 
 // call invokes a DevTools method and returns its result. It records the events that arrive
 // meanwhile.
 func (b *browser) call(method string, params map[string]any) map[string]any {
 	b.t.Helper()
-	*b.lastID++
-	request := map[string]any{"id": *b.lastID, "method": method, "params": params}
+	b.lastID++
+	request := map[string]any{"id": b.lastID, "method": method, "params": params}
 	if b.session != "" {
 		request["sessionId"] = b.session
 	}
@@ -122,22 +164,24 @@ func (b *browser) call(method string, params map[string]any) map[string]any {
 			b.t.Fatal(err)
 		}
 		var reply struct {
-			ID     int
-			Method string
-			Params map[string]any
-			Result map[string]any
-			Error  any
+			ID        int
+			SessionID string
+			Method    string
+			Params    map[string]any
+			Result    map[string]any
+			Error     any
 		}
 		if err := json.Unmarshal(line[:len(line)-1], &reply); err != nil {
 			b.t.Fatal(err)
 		}
 		switch {
-		case reply.ID == *b.lastID && reply.Error != nil && strings.Contains(fmt.Sprint(reply.Error), "navigated"):
+		case reply.ID == b.lastID && reply.Error != nil && strings.Contains(fmt.Sprint(reply.Error), "navigated"):
 			return nil // the page navigated away during the call
-		case reply.ID == *b.lastID && reply.Error != nil:
+		case reply.ID == b.lastID && reply.Error != nil:
 			b.t.Fatalf("%s: %v", method, reply.Error)
-		case reply.ID == *b.lastID:
+		case reply.ID == b.lastID:
 			return reply.Result
+		case !b.sessions[reply.SessionID]: // such as a late event of an earlier test
 		case reply.Method == "Network.requestWillBeSent":
 			b.requests = append(b.requests, reply.Params["request"].(map[string]any)["url"].(string))
 		case reply.Method == "Runtime.exceptionThrown", reply.Method == "Runtime.consoleAPICalled", reply.Method == "Log.entryAdded", reply.Method == "Page.javascriptDialogOpening":

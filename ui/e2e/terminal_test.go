@@ -39,6 +39,9 @@ func TestMain(m *testing.M) {
 		os.Exit(1)
 	}
 	code := userdirs.Isolate(m).Run()
+	if sharedChromium != nil {
+		sharedChromium.stop()
+	}
 	os.RemoveAll(dir)
 	os.Exit(code)
 }
