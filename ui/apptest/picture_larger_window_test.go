@@ -74,10 +74,11 @@ func (r wordRun) playInWindow(t *testing.T, v userWords, lines []string, isTyped
 func (f windowFrames) findNewCut(smaller windowFrames, v userWords) string {
 	for i, places := range f.places {
 		for place, text := range places {
-			whole, cut := v.countValues(text)
-			if cut == 0 {
+			if !strings.Contains(text, "…") {
 				continue
 			}
+
+			whole, cut := v.countValues(text)
 			if wantWhole, wantCut := v.countValues(smaller.places[i][place]); whole < wantWhole && cut > wantCut {
 				return fmt.Sprintf("step %d: got %q at %d×%d, want it whole as in %q at %d×%d",
 					i+1, text, f.w, f.h, smaller.places[i][place], smaller.w, smaller.h)
