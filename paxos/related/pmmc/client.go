@@ -23,7 +23,10 @@ func (cl client) AppendTo(b []byte) []byte {
 
 func (cl client) Fields() []engine.Field {
 	result := cmp.Or(cl.result, "-")
-	return []engine.Field{{ID: "waiting", Text: cl.pending.String()}, {ID: "told", Text: result, Durable: true}}
+	return []engine.Field{
+		{ID: "waiting", Text: cl.pending.String(), Durable: !cl.c.corrections.Has("forget-request")},
+		{ID: "told", Text: result, Durable: true},
+	}
 }
 
 func (cl client) Step(in engine.Input, fx *engine.Effects) engine.Node {

@@ -28,3 +28,15 @@ func TestCostOfOneCommand(t *testing.T) {
 		t.Errorf("got response %v %s, want ok pear", op.Outcome, op.Value)
 	}
 }
+
+// Before encoding 12, a client kept its request through a crash.
+func TestDurabilityOfARequestFollowsTheEdition(t *testing.T) {
+	for encoding, want := range map[int]bool{11: true, 12: false} {
+		w := enginetest.Setup{Encoding: encoding, Before: "call k1 request pear"}.World(t, pmmc.Protocol())
+		before := w.Node("k1").Fields()[0]
+		after := enginetest.Play(t, w, "crash k1").Node("k1").Fields()[0]
+		if survives := after == before; before.Durable != want || survives != want {
+			t.Errorf("encoding %d: got %+v, and %+v after a crash, want durable = %t", encoding, before, after, want)
+		}
+	}
+}

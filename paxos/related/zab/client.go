@@ -211,7 +211,7 @@ func (c client) Fields() []engine.Field {
 	}
 	fields := []engine.Field{{ID: "waits", Text: waits}, {ID: "told", Text: told}}
 	if c.lastZxid != (zxid{}) {
-		fields = append(fields, engine.Field{ID: "seen", Text: c.lastZxid.String(), Durable: true})
+		fields = append(fields, engine.Field{ID: "seen", Text: c.lastZxid.String(), Durable: c.corrections.Has("keep-last-zxid")})
 	}
 	return fields
 }

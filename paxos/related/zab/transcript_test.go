@@ -2,6 +2,7 @@ package zab
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -154,4 +155,19 @@ func TestDistinctRepliesHaveDistinctText(t *testing.T) {
 func FuzzStart(f *testing.F) {
 	enginetest.FuzzStart(f, Protocol(), enginetest.Setup{Network: engine.Fifo, Settings: "begin=looking"},
 		"p1 logged tea@1.1", "p1 logged a@1.1\np1 logged b@1.2", "p1 logged a", "p9 logged a@1.1", "p1 has a@1.1", "p1 logged a@-1.1", "")
+}
+
+// Before encoding 12, a client lost its last zxid in a crash.
+func TestDurabilityOfTheLastZxidFollowsTheEdition(t *testing.T) {
+	const write = "call c1 write a\ndeliver c1>p1\ndeliver p1>p3\ndeliver p3>p1\ndeliver p1>c1"
+	for encoding, want := range map[int]bool{11: false, 12: true} {
+		w := enginetest.Setup{Encoding: encoding, Network: engine.Fifo, Before: write}.World(t, Protocol())
+		fields := w.Node("c1").Fields()
+		seen := fields[len(fields)-1]
+
+		survives := slices.Contains(enginetest.Play(t, w, "crash c1").Node("c1").Fields(), seen)
+		if seen.ID != "seen" || seen.Durable != want || survives != want {
+			t.Errorf("encoding %d: got %+v, and survives a crash = %t, want both %t", encoding, seen, survives, want)
+		}
+	}
 }
