@@ -154,7 +154,8 @@ func (s *settings) checkAckDurable(before engine.Facts, fresh engine.Fact) engin
 
 // checkLeaderHasAll checks that a new leader has the records that were acknowledged in earlier epochs. If there
 // are no such records, the property is untested. acks are newest first, and a violation names the oldest that is
-// missing: the newest ack may not have reached its client, which then sends the record again.
+// missing: the newest ack may not have reached its client, which then sends the record again. The facts do not say
+// whether any ack has arrived, so the violation also names its sender.
 func (s *settings) checkLeaderHasAll(before engine.Facts, election engine.Fact, acks iter.Seq[engine.Fact]) engine.Verdict {
 	leaderEpoch, _ := strconv.Atoi(election.Key)
 	var leaderLog []string // parsed on first use
@@ -175,7 +176,7 @@ func (s *settings) checkLeaderHasAll(before engine.Facts, election engine.Fact, 
 			continue // a resent record may be acknowledged long after its own epoch
 		}
 		if !hasRecord {
-			why := fmt.Sprintf("%s was acknowledged, but %s leads epoch %s without it", acked.value, election.Node, election.Key)
+			why := fmt.Sprintf("%s was acknowledged by %s, but %s leads epoch %s without it", acked.value, ack.Node, election.Node, election.Key)
 			verdict = breaksAt(offset, acked, subject.Lost, why)
 		} else if verdict.State != engine.Broken {
 			verdict = engine.Holds()

@@ -180,10 +180,27 @@ deliver c1>R2`
 
 	w := run.Cursor().World
 	i := slices.IndexFunc(w.System().Properties(), func(p engine.Property) bool { return p.ID == "ACK-DURABLE" })
-	if got, want := run.Cursor().Score[i].Broken, "a was acknowledged, but R2 leads epoch 2 without it"; got != want {
+	if got, want := run.Cursor().Score[i].Broken, "a was acknowledged by R1, but R2 leads epoch 2 without it"; got != want {
 		t.Errorf("got the violation %q, want %q", got, want)
 	}
 	if got, want := w.Node("R2").(member).appendDurabilityStatus(nil, w)[0].Text, "R2 lacks acknowledged a"; got != want {
 		t.Errorf("got the status %q, want %q", got, want)
+	}
+}
+
+// The ack never reaches c1, so the violation must say who has acknowledged the record.
+func TestLostWriteNamesTheLeaderThatAcknowledgedIt(t *testing.T) {
+	const steps = "call c1 append a\ndeliver c1>R1\ndrop R1>c1\nfire auth lost-R1\ndeliver auth>R2"
+	setup := enginetest.Setup{Settings: "members=2", Off: "wait-for-all", Network: engine.Bag}
+	run := timeline.New(setup.World(t, Protocol()))
+	for _, choice := range enginetest.Choices(t, steps) {
+		if _, err := run.Take(choice); err != nil {
+			t.Fatalf("%s: %v", choice.Line(), err)
+		}
+	}
+
+	i := slices.IndexFunc(run.Cursor().World.System().Properties(), func(p engine.Property) bool { return p.ID == "ACK-DURABLE" })
+	if got, want := run.Cursor().Score[i].Broken, "a was acknowledged by R1, but R2 leads epoch 2 without it"; got != want {
+		t.Errorf("got the violation %q, want %q", got, want)
 	}
 }

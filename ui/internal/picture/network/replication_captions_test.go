@@ -20,7 +20,7 @@ func TestReplicationCaptionsFitTheSituation(t *testing.T) {
 		{"not-enough-in-sync", 13, "R1 refuses writes, because it needs 2 replicas in the ISR"},
 		{"rmq-when-synced", 5, "it waits for no second copy"},
 		{"in-sync-all", 13, "Every replica in the ISR (R1 R2 R3) has stored it"},
-		{"cut-to-high-watermark", 23, "Lost write: m2 was acknowledged, but R2 leads epoch 2 without it"},
+		{"cut-to-high-watermark", 23, "Lost write: m2 was acknowledged by R1, but R2 leads epoch 2 without it"},
 		{"cut-to-high-watermark", 25, "until its log matches the leader's"},
 		{"last-in-sync", 32, "R1 has lost m2, which it knew to be committed"},
 		{"gfs-record-append", 19, "everything it has: pad, r1."},
