@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"synod/ui/internal/picture/network"
 )
 
 func TestNodeInBothQuorumsHighlightsEverySibling(t *testing.T) {
@@ -76,5 +78,23 @@ func TestCountOfHiddenFieldsLooksUnlikeADot(t *testing.T) {
 	}
 	if !isCounted {
 		t.Error("no card hides a field, want one that does")
+	}
+}
+
+func TestReplyWithSiblingsStaysOnItsLinkPastAThirdReplica(t *testing.T) {
+	for client, via := range map[string]int{"c1": 2, "c2": 3} {
+		r := playAll(t, triangleHeader(""), complete("c1 put lunch cherry via dev1"), complete("c2 put lunch banana via dev3"),
+			exchange(client, "get lunch", via, 1))
+		pic := r.drawTyped(r.view(), 80, 17)
+
+		isOnLink := func(c network.Chip) bool {
+			return strings.Contains(c.Line.String(), "reply (banana, cherry) [1 0 1]") && slices.ContainsFunc(c.Route.Path, func(at network.Point) bool {
+				x, y := at.Cell()
+				return y == c.Y && x > c.X && x < c.X+c.Line.Width()-1
+			})
+		}
+		if !slices.ContainsFunc(pic.Chips, isOnLink) {
+			t.Errorf("got\n%s\nwant the reply to %s on its link, with both values", paint(pic, false), client)
+		}
 	}
 }
