@@ -30,9 +30,21 @@ func (n *Network) measureWholeWordsWidth() int {
 	case n.peers == nil:
 		return n.wholeColumnsWidth()
 	case a.needsRows():
-		return a.wholeTableWidth()
+		return max(a.wholeTableWidth(), n.essentialRingWidth())
 	}
 	return n.wholeTriangleWidth()
+}
+
+// maxNarrowRingValue is the longest value for which the narrowest cards beside a hash ring will do.
+const maxNarrowRingValue = 9
+
+// essentialRingWidth returns the width at which a store with a hash ring and coordinators' cards has whole labels, and
+// replicas that need not leave out keys. It is 0 for other pictures, and if the run's values fit in less.
+func (n *Network) essentialRingWidth() int {
+	if n.roleGroup == nil || !n.hasHashRing || n.wordRoom.value <= maxNarrowRingValue {
+		return 0
+	}
+	return usualRoleWidth + max(usualRoleGap, n.wholeRoleWidths().gap) + n.essentialReplicaWidth() + minCircleWidth
 }
 
 func (n *Network) wholeColumnsWidth() (width int) {

@@ -163,3 +163,19 @@ func TestSparseVersionsComeBeforeTheLongValuesOfClients(t *testing.T) {
 		wantText(t, linesOf(r.drawTyped(r.view(), w, 28), "dev4"), "dinner: pear", "lunch: rice", "shelf: ivy", "not a replica of colour")
 	}
 }
+
+// A pane at the side of the picture leaves it WholeWordsWidth, or 100 columns if that is more.
+func TestPaneBesideARingLeavesTheReplicasRoomForLongValues(t *testing.T) {
+	const header = "protocol: quorum\nparams: {nodes: 5, ring: riak, stand-in: fallback, put-reply: own}"
+	for _, value := range []string{"watermelon", "strawberries"} {
+		r := playAll(t, header, complete("c1 put dinner pear via dev4"), complete("c2 put lunch rice via dev4"),
+			complete("c2 put shelf ivy via dev5"), []string{"call c1 put colour " + value + " via dev5", "deliver c1>dev5"})
+		net := network.New(r.points[0].World)
+		for _, at := range r.points {
+			net.MakeRoomFor(at.World)
+		}
+
+		pic := net.Layout(r.view(), max(100, net.WholeWordsWidth()), 28)
+		wantText(t, linesOf(pic, "dev4"), "dinner: pear", "lunch: rice", "shelf: ivy", "not a replica of colour")
+	}
+}
