@@ -97,7 +97,7 @@ func (x *experiment) collectInputs() {
 	x.userEndTime = x.userSide.logicalTime
 	x.userSide.isBeyondUserRun = true
 
-	if !x.window.isTruncated {
+	if !x.window.isTruncated() {
 		x.addPendingDelays()
 		x.addQueuedRequests()
 	}

@@ -90,7 +90,8 @@ func (s *side) isStalledInLine() bool {
 		}
 		if len(s.inputs) > 0 {
 			next := s.inputs[0]
-			return next.choice.Verb == engine.CallOp && next.choice.From == op.Client && (next.isAutomatic || x.pastConditions.Clients)
+			isWaitedFor := s.stepsPostponed > 0 || (next.choice.Verb == engine.CallOp && next.choice.From == op.Client)
+			return isWaitedFor && (next.isAutomatic || x.pastConditions.Clients)
 		}
 		return x.pastConditions.Clients && x.userSide.endingOf(r.key).state == succeeded
 	}

@@ -170,19 +170,20 @@ func TestRequestThatItsClientKeepsRepeatingHasNotFailed(t *testing.T) {
 }
 
 func TestRareTrialsBreakNoLaw(t *testing.T) {
+	testenv.NeedLong(t, "each trial plays many real runs")
 	for name, row := range map[string]struct {
 		cluster, mode string
 		n             uint64
 	}{
-		"a read loses a race that it mostly wins":      {"quorum", typed, 8007},
-		"a request waits behind a delayed message":     {"pmmc", automatic, 8018},
-		"a client resends while a decision is delayed": {"pmmc", automatic, 9110},
-		"a request is typed for a client in line":      {"etcd", mixed, 8027},
+		"a read loses a race that it mostly wins":            {"quorum", typed, 8007},
+		"a request waits behind a delayed message":           {"pmmc", automatic, 8018},
+		"a client resends while a decision is delayed":       {"pmmc", automatic, 9110},
+		"a repeated call waits for a client in line":         {"etcd", automatic, 9301},
+		"the user repeats a request after the compared part": {"etcd", typed, 9309},
+		"a delay is released at once":                        {"rabbitmq", typed, 9302},
+		"a request is typed for a client in line":            {"etcd", mixed, 8027},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if row.mode != typed {
-				testenv.NeedLong(t, "law 1 samples long runs")
-			}
 			tr, s := playTrial(t, row.cluster, row.mode, row.n)
 			c := s.Inquiry.CompareWithoutFaults()
 			broken := judgeSummaries(t, s, c)
@@ -362,7 +363,11 @@ func (q *inquiry) checkSufficientFaults() {
 		return
 	}
 
-	onlyNamed := q.repeatWith(func(number int) bool { return number <= len(faults) && faults[number-1].IsEnough })
+	numbers := q.numberFaults(faults)
+	onlyNamed := q.repeatWith(func(number int) bool {
+		i := slices.Index(numbers, number)
+		return i >= 0 && faults[i].IsEnough
+	})
 	attributed, isFirst := q.comparison.AttributedFinding()
 	if attributed.Kind == recap.Takeover {
 		hasTakeover := func(variation uint64) bool { return countReigns(onlyNamed(variation).State()) > 1 }
@@ -386,6 +391,18 @@ func (q *inquiry) checkSufficientFaults() {
 			q.findings[isEnough] = row.Request + " really gets " + realAnswer
 		}
 	}
+}
+
+// numberFaults returns the trial's number for each fault of a comparison. That lacks a delay which was released at once.
+func (tr *trial) numberFaults(faults []whatif.Fault) (numbers []int) {
+	last := 0
+	for _, m := range tr.moves {
+		if m.fault > last && len(numbers) < len(faults) && (!m.isDelay || faults[len(numbers)].Choice == m.choice) {
+			numbers = append(numbers, m.fault)
+		}
+		last = max(last, m.fault)
+	}
+	return numbers
 }
 
 // hasAttemptInDoubt reports whether a side's attempt has got no result, and so has one at the same call in a real run, where

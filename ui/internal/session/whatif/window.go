@@ -11,8 +11,19 @@ import (
 type window struct {
 	points         []*timeline.Point // from the point before the first covered fault
 	hasOlderFaults bool              // there are faults before the window, which stay on both sides
-	isTruncated    bool              // the user's run goes on after the window
+	laterEnd       *timeline.Point   // of the user's run, if that goes on after the window
 }
+
+// truncate returns the window of a line from start to end.
+func truncate(line []*timeline.Point, start, end int) window {
+	w := window{points: slices.Clone(line[start : end+1])}
+	if end < len(line)-1 {
+		w.laterEnd = line[len(line)-1]
+	}
+	return w
+}
+
+func (w window) isTruncated() bool { return w.laterEnd != nil }
 
 func (w window) first() *timeline.Point { return w.points[0] }
 
@@ -29,16 +40,14 @@ func (w window) steps() (steps []sim.Event) {
 // windowFromStart returns the window from the start of a run to end. A long run is truncated after
 // MaxRequestSteps, which bounds the cost of a comparison.
 func windowFromStart(end *timeline.Point) window {
-	lastStep := min(end.Step, MaxRequestSteps)
-	return window{points: end.Line()[:lastStep+1], isTruncated: lastStep < end.Step}
+	return truncate(end.Line(), 0, min(end.Step, MaxRequestSteps))
 }
 
 // selectWindow returns the part of the user's run to compare. It reaches at most MaxRequestSteps to either side
 // of the last fault. Within that range, it starts just before the user first disturbs the run.
 func (l *InputLog) selectWindow(line []*timeline.Point, lastFaultStep int) window {
-	lastStep := len(line) - 1
 	earliestAllowed := lastFaultStep - MaxRequestSteps
-	end := min(lastStep, lastFaultStep+MaxRequestSteps)
+	end := min(len(line)-1, lastFaultStep+MaxRequestSteps)
 
 	start := end // stays there if the only fault is a message that was delayed after the last step
 	hasOlderFaults := false
@@ -50,7 +59,9 @@ func (l *InputLog) selectWindow(line []*timeline.Point, lastFaultStep int) windo
 		hasOlderFaults = true
 	}
 
-	return window{points: slices.Clone(line[start : end+1]), hasOlderFaults: hasOlderFaults, isTruncated: end < lastStep}
+	w := truncate(line, start, end)
+	w.hasOlderFaults = hasOlderFaults
+	return w
 }
 
 // listDisturbances returns the steps on a line with which the user has disturbed the run, such as crashes, oldest first.
