@@ -181,6 +181,7 @@ func TestRareTrialsBreakNoLaw(t *testing.T) {
 		"a repeated call waits for a client in line":         {"etcd", automatic, 9301},
 		"the user repeats a request after the compared part": {"etcd", typed, 9309},
 		"a delay is released at once":                        {"rabbitmq", typed, 9302},
+		"only the second statement has a row":                {"rabbitmq", typed, 9512},
 		"a request is typed for a client in line":            {"etcd", mixed, 8027},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -380,7 +381,8 @@ func (q *inquiry) checkSufficientFaults() {
 	}
 
 	for _, row := range q.rows {
-		if !row.IsCited || row.Cells[0].Answer == row.Cells[1].Answer {
+		isAttributed := slices.ContainsFunc(attributed.Request, func(op *engine.Op) bool { return op.ID == row.Cells[1].OpID })
+		if !row.IsCited || !isAttributed || row.Cells[0].Answer == row.Cells[1].Answer {
 			continue
 		}
 		switch realAnswer := q.contradict(onlyNamed, q.with, row.Cells[1].OpID); {
