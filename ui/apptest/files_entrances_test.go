@@ -17,6 +17,7 @@ import (
 	"synod/ui/cli"
 	"synod/ui/internal/feature/export/clip"
 	"synod/ui/internal/session"
+	"synod/ui/internal/session/rundoc"
 	"synod/ui/internal/session/whatif"
 	"synod/ui/internal/storage/link"
 	"synod/ui/tui"
@@ -99,10 +100,10 @@ func openScriptAt(t *testing.T, s *script.Script, at string) *session.Session {
 }
 
 // listEndings returns the kept endings of a played run that pass through a point, each as its steps with their authors.
-func listEndings(s *session.Session, p *timeline.Point) (endings []string) {
+func listEndings(s *session.Session, p *timeline.Point, omitted []*timeline.Point) (endings []string) {
 	for _, child := range p.Children() {
-		if !s.Moments.IsHidden(child) {
-			endings = append(endings, listEndings(s, child)...)
+		if !s.Moments.IsHidden(child) && !slices.Contains(omitted, child) {
+			endings = append(endings, listEndings(s, child, omitted)...)
 		}
 	}
 	if endings != nil {
@@ -170,7 +171,7 @@ func checkCopies(t *testing.T, path string, screen *session.Session) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	wantSameExperiment(t, "the trim", openScriptAt(t, s, tui.AtEnd), screen, line[1])
+	wantSameExperiment(t, "the trim", openScriptAt(t, s, tui.AtEnd), screen, line[1], nil)
 
 	address, warnings := runCommand(t, "", "export", path, "--format", "link", "--site", "https://example.org/")
 	_, fragment, _ := strings.Cut(strings.TrimSpace(address), "#")
@@ -181,13 +182,24 @@ func checkCopies(t *testing.T, path string, screen *session.Session) {
 	if s, err = link.Read(fragment); err != nil {
 		t.Fatal(err)
 	}
-	wantSameExperiment(t, "the link", openScriptAt(t, s, tui.AtEnd), screen, line[0])
+	wantSameExperiment(t, "the link", openScriptAt(t, s, tui.AtEnd), screen, line[0], listFalseStarts(screen.History.Doc()))
+}
+
+// listFalseStarts returns the points that a replay skips, and so does a link.
+func listFalseStarts(d *rundoc.Doc) (skipped []*timeline.Point) {
+	replayed := d.Tour(rundoc.View{SkipFalseStarts: true}).Stops
+	for _, stop := range d.Tour(rundoc.View{}).Stops {
+		if !slices.ContainsFunc(replayed, func(other rundoc.Stop) bool { return other.At == stop.At }) {
+			skipped = append(skipped, stop.At)
+		}
+	}
+	return skipped
 }
 
 // wantSameExperiment compares a copy with the endings of the original that pass through a point.
-func wantSameExperiment(t *testing.T, what string, copied, original *session.Session, through *timeline.Point) {
+func wantSameExperiment(t *testing.T, what string, copied, original *session.Session, through *timeline.Point, omitted []*timeline.Point) {
 	t.Helper()
-	if got, want := listEndings(copied, copied.Timeline.Start()), listEndings(original, through); !slices.Equal(got, want) {
+	if got, want := listEndings(copied, copied.Timeline.Start(), nil), listEndings(original, through, omitted); !slices.Equal(got, want) {
 		t.Errorf("%s has the endings\n%s\nwant\n%s", what, strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
 	if got, want := verdictOf(copied), verdictOf(original); got != want {
