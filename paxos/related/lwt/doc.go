@@ -19,7 +19,7 @@
 // A coordinator retries without back-off, so two of them can duel without end, even if both only read.
 //
 // In version 2, as in Cassandra's PaxosPrepare, a replica's accepted empty proposal ends its promise to a writer, although
-// perhaps only a minority has it. So an update that has timed out can still be decided after a fast read has missed it.
+// perhaps only a minority has it. So an unfinished update can still be decided after a fast read has missed it.
 //
 // Sources: the notes on lightweight transactions and Paxos in Cassandra's source
 // (service/paxos/Paxos.md), the comment on its class Paxos and, for version 1, its class
