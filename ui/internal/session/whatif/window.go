@@ -14,8 +14,8 @@ type window struct {
 	laterEnd       *timeline.Point   // of the user's run, if that goes on after the window
 }
 
-// truncate returns the window of a line from start to end.
-func truncate(line []*timeline.Point, start, end int) window {
+// windowBetween returns the window of a line from start to end.
+func windowBetween(line []*timeline.Point, start, end int) window {
 	w := window{points: slices.Clone(line[start : end+1])}
 	if end < len(line)-1 {
 		w.laterEnd = line[len(line)-1]
@@ -40,7 +40,7 @@ func (w window) steps() (steps []sim.Event) {
 // windowFromStart returns the window from the start of a run to end. A long run is truncated after
 // MaxRequestSteps, which bounds the cost of a comparison.
 func windowFromStart(end *timeline.Point) window {
-	return truncate(end.Line(), 0, min(end.Step, MaxRequestSteps))
+	return windowBetween(end.Line(), 0, min(end.Step, MaxRequestSteps))
 }
 
 // selectWindow returns the part of the user's run to compare. It reaches at most MaxRequestSteps to either side
@@ -59,7 +59,7 @@ func (l *InputLog) selectWindow(line []*timeline.Point, lastFaultStep int) windo
 		hasOlderFaults = true
 	}
 
-	w := truncate(line, start, end)
+	w := windowBetween(line, start, end)
 	w.hasOlderFaults = hasOlderFaults
 	return w
 }
