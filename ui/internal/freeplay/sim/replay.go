@@ -249,6 +249,28 @@ func IsMeantForLeader(run *Fork) bool {
 	return last.Name == bare.Kind && slices.Equal(args, bare.Args())
 }
 
+// AvoidDetour adapts the client call in the original run's last step, if its client could reach no leader there. Its server
+// was then only a guess, so the call goes to the leader that the client reaches in the replay, if there is one.
+func (r *Replay) AvoidDetour(original *Fork) engine.Choice {
+	call := original.Point.Choice
+	args, server := engine.SplitVia(call.Args())
+	wasGuess := server != "" && findReachableLeader(original.World(), call.From) == ""
+	if leader := findReachableLeader(r.World(), call.From); wasGuess && leader != "" {
+		call.Key = strings.Join(append(args, "via", string(leader)), " ")
+	}
+	return call
+}
+
+// findReachableLeader returns a running node that claims to lead and that a client is connected to, or "".
+func findReachableLeader(w *engine.World, client engine.NodeID) engine.NodeID {
+	for _, n := range w.System().Nodes() {
+		if isLeader(w, n.ID) && w.Up(n.ID) && w.Connected(client, n.ID) {
+			return n.ID
+		}
+	}
+	return ""
+}
+
 // hasFailed reports whether a client's last finished request did not succeed.
 func (f *Fork) hasFailed(client engine.NodeID) bool {
 	op := f.findLastOp(client)

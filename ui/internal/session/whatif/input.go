@@ -275,6 +275,8 @@ func (s *side) repeatStep(in *input) bool {
 		call, isPossible = s.AdaptAutomaticCall(call)
 	case sim.IsMeantForLeader(in.userRunAfter): // this side may have another leader
 		call = s.RedirectCall(in.userRunAfter)
+	default:
+		call = s.AvoidDetour(in.userRunAfter)
 	}
 
 	isMade := isPossible && s.injectMatchingChoice(call, in)

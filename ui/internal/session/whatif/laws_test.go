@@ -129,10 +129,10 @@ func TestLedgerCitesTheAttemptThatGotNoResult(t *testing.T) {
 }
 
 func TestBothSidesFollowARequestToItsLastAttempt(t *testing.T) {
-	_, s := playTrial(t, "raft", mixed, 52018) // the user sends a read to a follower, and the client repeats it
+	_, s := playTrial(t, "raft", mixed, 52058) // an append fails with and without the faults, and is repeated
 	c := s.Inquiry.CompareWithoutFaults()
-	if row := c.LedgerAt(len(c.Steps) - 1).Rows[0]; row.Cells[0].Answer != row.Cells[1].Answer {
-		t.Errorf("%s: got %q without the faults and %q with them, want the same", row.Request, row.Cells[0].Answer, row.Cells[1].Answer)
+	if row := c.LedgerAt(len(c.Steps) - 1).Rows[0]; row.Cells[0].Answer != "→ ok, retried" || row.Cells[1].Answer != "→ ok, retried" {
+		t.Errorf("%s: got %q without the faults and %q with them, want a successful retry in both", row.Request, row.Cells[0].Answer, row.Cells[1].Answer)
 	}
 }
 
@@ -223,6 +223,22 @@ func TestNewRequestToAFollowerFailsOnBothSides(t *testing.T) {
 	c := s.Inquiry.CompareWithoutFaults()
 	if strings.Contains(c.Headline, " more ") || strings.Contains(c.Headline, "tea") {
 		t.Errorf("got %q, want the crash blamed only for fig", c.Headline)
+	}
+}
+
+func TestRequestThatFindsNoLeaderSucceedsWithoutTheFault(t *testing.T) {
+	for _, fault := range []string{"partition c1", "partition c1 FOLLOWER", "partition LEADER", "crash LEADER"} {
+		s := play(t, "raft", 5)
+		s.Sim.Clients = false
+		do(t, s, "20s")
+		leader := leaderIn(worldOf(s))
+		follower := slices.DeleteFunc(listVoters(worldOf(s)), func(id engine.NodeID) bool { return id == leader })[0]
+		names := strings.NewReplacer("LEADER", string(leader), "FOLLOWER", string(follower))
+		do(t, s, names.Replace(fault+"; call c1 append soup via FOLLOWER; 30s"))
+
+		if c := s.Inquiry.CompareWithoutFaults(); c.Lead.Kind() != recap.Failed {
+			t.Errorf("%s: got %q, want it to lead with the request that has failed", fault, c.Headline)
+		}
 	}
 }
 
